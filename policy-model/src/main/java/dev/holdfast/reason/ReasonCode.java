@@ -7,23 +7,23 @@ package dev.holdfast.reason;
  */
 public enum ReasonCode {
     /** Stands for the reasons beyond the number that people can read in one event. */
-    MORE("HF1000", "one of further reasons; ask holdfast why"),
+    MORE("HF1000", "other reasons; run holdfast why to see them"),
     /** A domain label is missing on the node. */
     DOMAIN_LABEL_MISSING("HF1001", "node lacks a failure-domain label that the policy needs"),
     /** Spread, Required. */
     SPREAD("HF1002", "failure domain already holds as many members as the policy allows"),
     /** The volume cannot be attached there. */
-    VOLUME_ELSEWHERE("HF1003", "member's volume is elsewhere"),
+    VOLUME_ELSEWHERE("HF1003", "the pod's volume cannot be attached on the node"),
     /** dataLocality Required: no current copy there. */
     NO_CURRENT_COPY("HF1004", "node has no current copy of the member's volume"),
     /** dataLocality Required: a copy is listed, but it is not current. */
     COPY_NOT_CURRENT("HF1005", "node's copy of the member's volume is not current"),
     /** dataLocality Required: nobody knows where the copies are. */
-    COPIES_UNKNOWN("HF1006", "where the copies of the member's volume lie is unknown"),
+    COPIES_UNKNOWN("HF1006", "Holdfast does not know which nodes have a copy of the pod's volume"),
     /** Another node keeps more of what the policy asks for. */
     BETTER_ELSEWHERE("HF1007", "the data survives more failures with the member on another node"),
     /** The member's replica group is unknown. */
-    GROUP_UNKNOWN("HF1008", "which members hold the same data is unknown"),
+    GROUP_UNKNOWN("HF1008", "Holdfast does not know which members hold the same data"),
     /** The storage system does not serve on this node. */
     STORAGE_DOWN("HF1009", "the volume's storage system is down on the node"),
     /** The member's rack is elsewhere. */
@@ -31,7 +31,7 @@ public enum ReasonCode {
     /** All copies of one member within one domain value. */
     COPIES_OUTSIDE("HF1011", "most copies of member's volume are in another domain"),
     /** The node is not in the view. */
-    NODE_UNKNOWN("HF1012", "node is not known yet"),
+    NODE_UNKNOWN("HF1012", "Holdfast has not seen the node yet"),
     /** Two policies select the pod. */
     POLICIES_OVERLAP("HF1013", "two policies select this pod"),
     /** nodeSelector, node affinity or taints keep the pod away. */
@@ -44,15 +44,15 @@ public enum ReasonCode {
     DRAINED_ELSEWHERE(
             "HF1019", "member waits for the zone or rack that holdfast drain took it from"),
     /** Preemption: the victims must not be lost. */
-    VICTIMS("HF1020", "the node's victims must not be lost"),
+    VICTIMS("HF1020", "preemption on the node would remove pods that a database needs"),
 
     /** Stork restores a volume of the pod in place. */
     RESTORING("HF1021", "Stork is restoring a volume of the pod"),
 
     /** The view is not complete. */
-    VIEW_INCOMPLETE("HF2001", "view not yet complete"),
+    VIEW_INCOMPLETE("HF2001", "Holdfast has not finished reading the cluster"),
     /** The view is too old. */
-    VIEW_STALE("HF2002", "view is too old"),
+    VIEW_STALE("HF2002", "Holdfast's view of the cluster is out of date"),
     /** The extender is configured to send whole nodes. */
     WHOLE_NODES(
             "HF2003",
@@ -83,13 +83,13 @@ public enum ReasonCode {
     /** An eviction would break a goal, and the policy says {@code keep: Survive}. */
     GOAL_LOST("HF4002", "a goal of the policy would not hold without the pod"),
     /** What an eviction does is unknown. */
-    EVICTION_UNKNOWN("HF4003", "what the eviction does is unknown"),
+    EVICTION_UNKNOWN("HF4003", "Holdfast cannot tell whether the eviction is safe"),
     /** No policy covers the pod. */
     NO_POLICY("HF4004", "no policy covers the pod"),
     /** A StatefulSet would be too small, or lose data for good. */
     SCALE_DOWN("HF4005", "data or a goal would be lost with fewer replicas"),
     /** Annotations that are to let a pod go do not. */
-    EXEMPTION_INVALID("HF4006", "the annotations that are to let the pod go are not valid"),
+    EXEMPTION_INVALID("HF4006", "the pod's may-go annotations are not valid"),
     /** A PodDisruptionBudget stands in the way; the policy does not. */
     BUDGET("HF4007", "a PodDisruptionBudget allows no eviction of the pod now"),
     /** The annotation that is to park members cannot. */
@@ -137,7 +137,7 @@ public enum ReasonCode {
         return ALL[number - 1];
     }
 
-    /** Code and constant text, for example {@code HF1012: node is not known yet}. */
+    /** Code and constant text, for example {@code HF1012: Holdfast has not seen the node yet}. */
     public String text() {
         return code + ": " + text;
     }

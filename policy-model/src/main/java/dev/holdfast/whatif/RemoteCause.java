@@ -120,9 +120,9 @@ public record RemoteCause(Kind kind, String subject, Optional<Obstacle> obstacle
             case NO_CURRENT_COPY ->
                     "no node was known to have a current copy of each of its volumes";
             case OBSTACLE -> obstacle.orElseThrow().message();
-            case STORAGE_DOWN -> "its storage system does not serve";
-            case SIBLINGS -> "more of the other replicas are near";
-            case POLICY -> "its policy finds no better place than it has";
+            case STORAGE_DOWN -> "its storage system is down";
+            case SIBLINGS -> "the pod would be closer to its other replicas";
+            case POLICY -> "its policy does not prefer that node to the present one";
             case NOT_CHOSEN ->
                     "kube-scheduler found no room or preferred another node, or the copy was not yet current";
         };

@@ -219,7 +219,8 @@ final class FilterTest {
             ExtenderAnswer answer = extender.filter(Fixture.args("n0"));
 
             assertThat(error(answer))
-                    .isEqualTo("HF2001: view not yet complete: nodes are not listed");
+                    .isEqualTo(
+                            "HF2001: Holdfast has not finished reading the cluster: nodes are not listed");
             assertThat(names(answer)).isEmpty();
             assertThat(answer.outcome()).isEqualTo(ExtenderOutcome.NOT_READY);
         }
@@ -230,7 +231,9 @@ final class FilterTest {
         ExtenderAnswer strict = stale(FailurePolicy.Fail).filter(Fixture.args("n0"));
         ExtenderAnswer lenient = stale(FailurePolicy.Ignore).filter(Fixture.args("n0"));
 
-        assertThat(error(strict)).isEqualTo("HF2002: view is too old: \"pods\" watch is down");
+        assertThat(error(strict))
+                .isEqualTo(
+                        "HF2002: Holdfast's view of the cluster is out of date: \"pods\" watch is down");
         assertThat(names(lenient)).containsExactly("n0");
         assertThat(lenient.outcome()).isEqualTo(ExtenderOutcome.UNCHECKED);
     }

@@ -62,7 +62,7 @@ final class LocalityEventsTest {
                 "missed Holdfast's webhook",
                 "scheduler volcano does not ask",
                 "on a1, the node is cordoned",
-                "more of the other replicas",
+                "closer to its other replicas",
                 "no node was known",
                 "kube-scheduler found no room"
             })

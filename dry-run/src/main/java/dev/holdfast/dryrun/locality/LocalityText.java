@@ -70,7 +70,7 @@ public final class LocalityText {
         if (!namespaces.isEmpty()) {
             steps.add(
                     ToDo.of(
-                            "This restarts them one at a time, after asking:",
+                            "To restart the remote pods beside their copies, one at a time:",
                             "holdfast move --to-copies "
                                     + (namespaces.size() > 1
                                             ? "-A"

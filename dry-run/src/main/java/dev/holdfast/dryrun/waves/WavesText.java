@@ -161,7 +161,7 @@ public final class WavesText {
     static Optional<String> waiting(List<String> pods) {
         return pods.isEmpty()
                 ? Optional.empty()
-                : Optional.of("No node to start on during the wave: " + Wording.names(pods));
+                : Optional.of("Pods that stay Pending during the wave: " + Wording.names(pods));
     }
 
     private static void some(String indent, List<String> texts, Lines lines) {

@@ -227,7 +227,7 @@ final class WavesTest {
 
                         Wave 1: 3 nodes in zone a, with 3 members
                           a1 a2 a3
-                          No node to start on during the wave: db/db-0, db/db-1, db/db-2
+                          Pods that stay Pending during the wave: db/db-0, db/db-1, db/db-2
                           Not together with wave 2: HF4001: db/db\
                         """);
         assertThat(answer.waves().getLast().border()).isEmpty();

@@ -33,7 +33,8 @@ import tools.jackson.databind.json.JsonMapper;
 class StalledApiServerKT {
     private static final JsonMapper JSON = new JsonMapper();
     private static final String AGE = "holdfast_view_source_age_seconds{";
-    private static final String TOO_OLD = "HF2002: view is too old: the API server does not answer";
+    private static final String TOO_OLD =
+            "HF2002: Holdfast's view of the cluster is out of date: the API server does not answer";
 
     private final Cluster cluster;
     private final Path folder;

@@ -86,7 +86,7 @@ record WavesView(Optional<WavesCache.Found> found, Snapshot shown, boolean repla
                 WavesText.title(number, wave),
                 wave.nodes().size() > NODES ? folded("The nodes", nodes) : nodes,
                 pods("Leaders", wave.leaders()),
-                pods("No node to start on during the wave", wave.waiting()),
+                pods("Pods that stay Pending during the wave", wave.waiting()),
                 some("why", wave.warnings().stream().map(it -> "But " + it + ".").toList()),
                 WavesText.border(number, wave)
                         .map(text -> paragraph("border", text))
