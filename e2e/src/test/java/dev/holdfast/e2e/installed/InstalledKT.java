@@ -132,6 +132,9 @@ class InstalledKT {
                 .orThrow();
 
         assertThat(cluster.awaitPlacement(set)).hasSize(1);
+        assertThat(cluster.in(namespace).pods())
+                .extracting(pod -> pod.getSpec().getSchedulerName())
+                .containsExactlyInAnyOrder("holdfast-scheduler-bin-packing", "stork");
         JsonNode policy = holdfast.awaitStatus(namespace, "OtherScheduler");
         assertThat(Holdfast.condition(policy, "MembersPrepared").path("message").asString())
                 .startsWith("the scheduler stork does not ask Holdfast where to run odd.")
