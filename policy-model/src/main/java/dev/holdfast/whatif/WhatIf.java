@@ -49,15 +49,21 @@ public final class WhatIf {
      * @param domain {@code node}, {@code zone}, a domain of any policy, or the key of a label
      */
     public static List<NodeState> nodesOf(ClusterView view, String domain, String value) {
+        List<NodeState> labelled = knownNodesOf(view, domain, value);
+        if (!labelled.isEmpty() && !domain.equals(Domain.NODE_NAME)) {
+            Domain known = domain(view, domain);
+            labelled.addAll(nodes(view, node -> Topology.valueOf(known, node) == null));
+        }
+        return labelled;
+    }
+
+    /** Returns the nodes whose name or label puts them into a failure domain, sorted by name. */
+    public static List<NodeState> knownNodesOf(ClusterView view, String domain, String value) {
         if (domain.equals(Domain.NODE_NAME)) {
             return nodes(view, node -> node.name().equals(value));
         }
         Domain known = domain(view, domain);
-        List<NodeState> labelled = nodes(view, node -> value.equals(Topology.valueOf(known, node)));
-        if (!labelled.isEmpty()) {
-            labelled.addAll(nodes(view, node -> Topology.valueOf(known, node) == null));
-        }
-        return labelled;
+        return nodes(view, node -> value.equals(Topology.valueOf(known, node)));
     }
 
     /** The values that a failure domain has, sorted. */

@@ -2,10 +2,10 @@ package dev.holdfast.serving;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.http.HttpConnection;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -44,9 +44,10 @@ final class CallGate {
     }
 
     /** Answers 405. */
-    void wrongMethod(HttpServerRequest request, String path, HttpMethod right, CallMetrics meters) {
-        request.response().putHeader("allow", right.name());
-        String text = "holdfast: " + path + " takes " + right + " only";
+    void wrongMethod(
+            HttpServerRequest request, String path, List<String> allowed, CallMetrics meters) {
+        request.response().putHeader("allow", String.join(", ", allowed));
+        String text = "holdfast: " + path + " takes " + String.join(" or ", allowed) + " only";
         call(request, meters).refuse(Reply.text(405, text, "bad_request", "wrong_method"));
     }
 

@@ -5,8 +5,10 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
@@ -29,7 +31,8 @@ final class CallRouter {
 
     private final Router router;
     private final CallGate calls;
-    private final Set<String> paths = new HashSet<>();
+    private final Map<String, List<String>> methods = new HashMap<>();
+    private final Set<String> paths = methods.keySet();
 
     /**
      * @param canonicalPath maps the path of a request to the path of a route, for example by
@@ -65,7 +68,8 @@ final class CallRouter {
             String path,
             CallMetrics meters,
             Function<HttpServerRequest, Endpoint> endpoint) {
-        paths.add(path);
+        List<String> allowed = methods.computeIfAbsent(path, _ -> new ArrayList<>());
+        allowed.add(method.name());
         router.route(method, path)
                 .handler(context ->
                         calls.run(context.request(), endpoint.apply(context.request()), meters));
@@ -73,7 +77,7 @@ final class CallRouter {
         // It comes after all routes, because a path may have a second method.
         router.route(path)
                 .order(Integer.MAX_VALUE - router.getRoutes().size())
-                .handler(context -> calls.wrongMethod(context.request(), path, method, meters));
+                .handler(context -> calls.wrongMethod(context.request(), path, allowed, meters));
     }
 
     Router router() {

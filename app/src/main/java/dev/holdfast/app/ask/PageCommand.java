@@ -88,7 +88,8 @@ public final class PageCommand implements Callable<Integer> {
 
     private Snapshot read(PrintWriter err) throws CommandFailed {
         Questions read =
-                source.cluster(files, Optional.empty(), ExitCode.DATA, err)
+                source.asInstalled(
+                                source.cluster(files, Optional.empty(), ExitCode.DATA, err), files)
                         .requiring(required.evidence());
         return Snapshot.of(
                 read.situation(),

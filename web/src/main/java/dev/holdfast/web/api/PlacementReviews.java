@@ -87,8 +87,8 @@ public final class PlacementReviews {
         }
     }
 
-    /** An answer, and the cluster before the change. */
-    public record Reviewed(PlacementReview.Status status, Situation situation) {}
+    /** A question, its answer, and the cluster before the change. */
+    public record Reviewed(Spec spec, PlacementReview.Status status, Situation situation) {}
 
     /**
      * @param trouble the fields {@code drain} or {@code lose} for a manifest, which may then be
@@ -149,13 +149,13 @@ public final class PlacementReviews {
             }
         }
         return switch (new Questions(situation.requiring(required)).plan(applied, spec)) {
-            case Conclusion.Answered answered -> new Reviewed(answered.status(), situation);
+            case Conclusion.Answered answered -> new Reviewed(spec, answered.status(), situation);
             case Conclusion.Refused refused ->
                     throw new RefusedReview(FailureStatus.INVALID, refused.problems());
         };
     }
 
-    /** The namespaces of workloads and policies, and those that required podAntiAffinity names. */
+    /** The namespaces of workloads and policies, and those that their pod affinities name. */
     private static Set<String> namespaces(Manifests applied) {
         Set<String> named = new LinkedHashSet<>();
         applied.rollouts().forEach(rollout -> named.add(rollout.namespace()));

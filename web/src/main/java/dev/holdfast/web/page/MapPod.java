@@ -2,6 +2,7 @@ package dev.holdfast.web.page;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.holdfast.policy.WellKnown;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
@@ -71,8 +72,14 @@ record MapPod(
                     .map(copy -> new CopyOn(copy.node(), shape(copy)));
         }
         return Stream.ofNullable(data.volume())
-                .flatMap(volume -> DataVolume.nodesWithDisk(view, volume).stream())
-                .map(node -> new CopyOn(node.name(), Shape.current));
+                .flatMap(volume -> {
+                    Shape shape =
+                            volume.attributes().containsKey(WellKnown.WIPED)
+                                    ? Shape.unknown
+                                    : Shape.current;
+                    return DataVolume.nodesWithDisk(view, volume).stream()
+                            .map(node -> new CopyOn(node.name(), shape));
+                });
     }
 
     private static Shape shape(VolumeState.Copy copy) {

@@ -196,7 +196,8 @@ public final class Pages {
                     PodView.page(cluster.databases().view(), cluster.why(name)),
                     about(known));
         } catch (Unanswerable e) {
-            return noPod(String.valueOf(e.getMessage()));
+            String why = String.valueOf(e.getMessage());
+            return e.reason() == Unanswerable.Cause.UNREAD ? notNow(why) : noPod(why);
         }
     }
 

@@ -123,7 +123,7 @@ final class PlacementMap {
 
     /** Greys out some nodes, and says why on each. */
     PlacementMap without(Predicate<NodeState> gone, String why) {
-        lost = gone;
+        lost = lost.or(gone);
         List<String> names = view.nodes().stream().filter(gone).map(NodeState::name).toList();
         names.forEach(node -> notes.put(node, why));
         names.stream().limit(shown.size() < limit ? 1 : 0).forEach(shown::add);

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -40,10 +41,6 @@ record TryPage(Layout layout, ReviewEndpoint dryRun) {
 
         String value() {
             return target.substring(target.indexOf('=') + 1);
-        }
-
-        List<NodeState> nodes(ClusterView view) {
-            return target.isEmpty() ? List.of() : WhatIf.nodesOf(view, domain(), value());
         }
     }
 
@@ -70,7 +67,7 @@ record TryPage(Layout layout, ReviewEndpoint dryRun) {
                         "drain".equals(fields.get("action")),
                         fields.getOrDefault("target", "").strip());
         try {
-            return page(Optional.empty(), result(ask(request, form), form), form);
+            return page(Optional.empty(), result(ask(request, form)), form);
         } catch (RefusedReview e) {
             return refused(e, form);
         }
@@ -97,7 +94,11 @@ record TryPage(Layout layout, ReviewEndpoint dryRun) {
         Map<String, List<String>> trouble = new HashMap<>();
         if (!form.target.isEmpty()) {
             List<String> nodes =
-                    form.nodes(dryRun.wholeCluster(request).view()).stream()
+                    WhatIf.knownNodesOf(
+                                    dryRun.wholeCluster(request).view(),
+                                    form.domain(),
+                                    form.value())
+                            .stream()
                             .map(NodeState::name)
                             .toList();
             // For an unknown name, the error about a loss lists the names that exist.
@@ -110,7 +111,7 @@ record TryPage(Layout layout, ReviewEndpoint dryRun) {
         return dryRun.review(request, form.manifest.getBytes(StandardCharsets.UTF_8), trouble);
     }
 
-    private static Html result(PlacementReviews.Reviewed reviewed, Form form) {
+    private static Html result(PlacementReviews.Reviewed reviewed) {
         PlacementReview.Status status = reviewed.status();
         ClusterView view = reviewed.situation().view();
         Stream<MapPod> pods =
@@ -130,11 +131,16 @@ record TryPage(Layout layout, ReviewEndpoint dryRun) {
                                             case NONE -> "no node";
                                             case KEEP, GONE -> "";
                                         }));
+        Set<String> drained = Set.copyOf(reviewed.spec().drain());
+        Set<NodeState> lost =
+                reviewed.spec().lose().stream()
+                        .map(loss -> loss.split("=", 2))
+                        .flatMap(loss -> WhatIf.nodesOf(view, loss[0], loss[1]).stream())
+                        .collect(Collectors.toSet());
         Html map =
                 new PlacementMap(view, pods, PlacementMap.LARGE)
-                        .without(
-                                Set.copyOf(form.nodes(view))::contains,
-                                form.drains ? "drained" : "lost")
+                        .without(node -> drained.contains(node.name()), "drained")
+                        .without(lost::contains, "lost")
                         .html();
         return Html.of(
                 "<p class=\"todo\" id=\"verdict\">{}</p>\n{}<pre tabindex=\"0\">{}</pre>\n",

@@ -189,4 +189,14 @@ final class MapIT {
                     .allMatch(text -> text.matches("99. more nodes"));
         }
     }
+
+    @Test
+    void aPastedReviewGreysOutWhatItDrainsAndLoses() throws Exception {
+        submit(
+                "--- {apiVersion: review.holdfast.dev/v1alpha1, kind: PlacementReview, spec: {drain: [a3], lose: [zone=c]}}",
+                "lose",
+                "");
+
+        assertThat(nodesOf(".node.gone")).containsExactly("a3", "c1", "c2", "c3");
+    }
 }
