@@ -38,7 +38,7 @@ public final class ScaleDown {
 
     private static final Remedy KEEP_REPLICAS =
             new PolicyRemedy.Edit(
-                    "keep the replicas; for a smaller database, lower factor, a quorum that is a number, and the goals in the policy first");
+                    "keep the replicas; for a smaller database, first lower the policy's replication.factor, its goals, and its quorum if that is a number");
 
     private ScaleDown() {}
 

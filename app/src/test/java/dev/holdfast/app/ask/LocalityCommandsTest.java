@@ -227,7 +227,10 @@ final class LocalityCommandsTest {
         Run run = dump.add(NAMESPACE).run("move", "--to-copies", "-A", "--dry-run", storage);
 
         assertThat(words(run))
-                .contains("db/db-a1 a1 b2", "Who pauses:", "is down until db-a1 runs");
+                .contains(
+                        "db/db-a1 a1 b2",
+                        "What the restarts interrupt:",
+                        "is down until db-a1 runs");
         assertThat(run.exitCode()).isZero();
         assertThat(dump.run("move", "--to-copies", "--dry-run").exitCode())
                 .isEqualTo(ExitCode.USAGE);

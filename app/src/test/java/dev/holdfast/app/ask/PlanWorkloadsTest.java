@@ -68,7 +68,7 @@ final class PlanWorkloadsTest {
     void withoutAnOperatorAMajorityMustStayAtOnce() {
         cluster.nodes(IN_TURN).statefulSet("m", MONGO, "", IN_TURN);
 
-        assertThat(plan("db/m --replicas 3")).startsWith("1 No: fewer replicas would take");
+        assertThat(plan("db/m --replicas 3")).startsWith("1 No: fewer replicas would not be");
     }
 
     @Test

@@ -66,9 +66,7 @@ public final class DrainCheckText {
                 .filter(report -> report.fresh() || !yes)
                 .forEach(report -> lines.add("", report.text()));
         if (!verbose && !check.asides().isEmpty()) {
-            lines.add(
-                    "",
-                    "More: --verbose (what is assumed of the databases that are not in the way)");
+            lines.add("", "More: --verbose (assumptions about the databases that allow the drain)");
         }
         return lines;
     }

@@ -175,7 +175,7 @@ final class PlanObjections {
                     certain,
                     what
                             + (certain ? " would" : " may")
-                            + " take too much away: "
+                            + " not be safe: "
                             + String.join(
                                     "; ", answer.reasons().stream().map(Reason::message).toList()),
                     answer.reasons().getFirst().remedies().stream().findFirst().map(ToDo::of));

@@ -70,7 +70,7 @@ final class DrainReviewTest extends Planned {
         Status status = ofAll(List.of("a1"), List.of());
 
         assertThat(status.evictions()).hasValue(Verdict.NO);
-        assertThat(status.summary()).startsWith("No: the drain would take too much away");
+        assertThat(status.summary()).startsWith("No: the drain would not be safe");
         assertThat(status.notes()).isEmpty();
     }
 

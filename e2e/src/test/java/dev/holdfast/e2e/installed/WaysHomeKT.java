@@ -179,7 +179,9 @@ final class WaysHomeKT {
         var moved = moving.join();
         assertThat(lease.get()).isNull();
 
-        assertThat(moved.out()).as(moved.err()).contains("Who pauses", "Done: 4 of 4 pods");
+        assertThat(moved.out())
+                .as(moved.err())
+                .contains("What the restarts interrupt", "Done: 4 of 4 pods");
         assertThat(moved.exitCode()).isZero();
         assertThat(nodes(namespace, 4))
                 .containsExactly(homes.get(0), homes.get(1), homes.get(2), homes.get(0));

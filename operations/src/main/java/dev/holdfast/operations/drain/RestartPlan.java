@@ -210,7 +210,7 @@ public record RestartPlan(List<Step> steps, Map<String, String> skipped, boolean
                             "",
                             warnings.isEmpty()
                                     ? "Their databases keep serving. A primary among them fails over."
-                                    : "Who pauses:");
+                                    : "What the restarts interrupt:");
             warnings.forEach(warning -> lines.add("  ", warning));
         }
         if (!skipped.isEmpty()) {
