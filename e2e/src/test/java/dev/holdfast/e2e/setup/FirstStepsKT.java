@@ -41,7 +41,7 @@ final class FirstStepsKT {
                             Holdfast.program().toArray());
             assertThat(run.exitCode())
                     .as("%s%n%s%s", line, run.out(), run.err())
-                    .isEqualTo(line.endsWith("# ends with 1") ? 1 : 0);
+                    .isEqualTo(line.endsWith("# exit code 1") ? 1 : 0);
             printed.put(line, run.out());
         }
 

@@ -16,17 +16,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/** The README's example, against a running demo. DocumentedCommandsTest runs its other commands. */
+/** The manual's curl examples, against a running demo. DocumentedCommandsTest runs the commands. */
 final class ReadmeIT {
     private static final String PROMPT = "$ ";
 
     @Test
-    void theCallsPrintWhatTheReadmeShows(@TempDir Path folder) throws IOException {
+    void theCallsPrintWhatThePagesShow(@TempDir Path folder) throws IOException {
         Files.createSymbolicLink(folder.resolve("manifests"), ROOT.resolve("manifests"));
         Terminal terminal = Terminal.ofDeveloper(folder).with("no_proxy", "*");
         Path jq = terminal.installed("scripts/tool", "jq");
         List<String> lines =
-                blocks("console")
+                blocks(
+                                "console",
+                                "README.md",
+                                "docs/reference/extender.md",
+                                "docs/reference/admission.md",
+                                "docs/reference/placement-review.md")
                         .filter(block -> block.contains(PROMPT + "curl"))
                         .flatMap(String::lines)
                         .toList();
@@ -59,12 +64,16 @@ final class ReadmeIT {
         assertThat(
                         yaml.readTree(ROOT.resolve("manifests/examples/demo/cluster/postgres.yaml"))
                                 .path("items"))
-                .contains(yaml.readTree(blocks("yaml").findFirst().orElseThrow()));
+                .contains(yaml.readTree(blocks("yaml", "README.md").findFirst().orElseThrow()));
     }
 
-    private static Stream<String> blocks(String language) throws IOException {
+    private static Stream<String> blocks(String language, String... pages) throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (String page : pages) {
+            text.append(Files.readString(ROOT.resolve(page)));
+        }
         return Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(ROOT.resolve("README.md")))
+                .matcher(text)
                 .results()
                 .map(block -> block.group(1));
     }
