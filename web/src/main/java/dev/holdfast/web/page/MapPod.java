@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A pod on the map, with the copies of its volumes.
@@ -71,15 +72,15 @@ record MapPod(
                     .filter(VolumeState.Copy::hasData)
                     .map(copy -> new CopyOn(copy.node(), shape(copy)));
         }
-        return Stream.ofNullable(data.volume())
-                .flatMap(volume -> {
-                    Shape shape =
-                            volume.attributes().containsKey(WellKnown.WIPED)
-                                    ? Shape.unknown
-                                    : Shape.current;
-                    return DataVolume.nodesWithDisk(view, volume).stream()
-                            .map(node -> new CopyOn(node.name(), shape));
-                });
+        @Nullable VolumeState volume = data.volume();
+        if (volume == null) {
+            return Stream.empty();
+        }
+        // The command of a drain may have failed before it wiped the disk.
+        Shape shape =
+                volume.attributes().containsKey(WellKnown.WIPED) ? Shape.unknown : Shape.current;
+        return DataVolume.nodesWithDisk(view, volume).stream()
+                .map(node -> new CopyOn(node.name(), shape));
     }
 
     private static Shape shape(VolumeState.Copy copy) {
