@@ -55,7 +55,7 @@ public final class Questions {
     private @Nullable Databases databases;
     private final Map<Evidence, Questions> stricter = new EnumMap<>(Evidence.class);
 
-    /** */
+    /** Creates questions with the usual limit on the search for advice. */
     public Questions(Situation situation) {
         this(situation, SearchBudget.stepsFor(situation.view()));
     }

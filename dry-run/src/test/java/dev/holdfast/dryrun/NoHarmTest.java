@@ -131,7 +131,7 @@ final class NoHarmTest {
                         NOW);
 
         assertThat(Reason.withFixes(answer.reasons()))
-                .contains("in the policy first (" + PolicyRemedy.TAKEOVER);
+                .contains("if that is a number (" + PolicyRemedy.TAKEOVER);
     }
 
     @Test

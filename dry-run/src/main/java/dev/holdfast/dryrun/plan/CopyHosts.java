@@ -1,11 +1,15 @@
 package dev.holdfast.dryrun.plan;
 
+import dev.holdfast.fit.NodeFit;
 import dev.holdfast.policy.Amount;
+import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.CsiMigration;
 import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.ListedFact.ReplicaSetting;
 import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodResources;
+import dev.holdfast.view.PodState;
 import dev.holdfast.view.StorageClassState;
 import dev.holdfast.view.StorageSystemState;
 import dev.holdfast.view.VolumeLayout;
@@ -190,5 +194,49 @@ record CopyHosts(
         return keys.stream()
                 .filter(key -> Objects.equals(one.labels().get(key), other.labels().get(key)))
                 .count();
+    }
+
+    /**
+     * Reports if too few nodes take a copy for a pod's claim. LINSTOR and Portworx may have hosts
+     * outside the cluster, so only Longhorn's lack is certain.
+     */
+    void doubt(ClusterView view, PodState pod, ClaimState claim, PlanObjections objections) {
+        String made = "StorageClass " + claim.storageClass().orElseThrow();
+        boolean longhorn = layout.system().equals(VolumeLayout.LONGHORN);
+        boolean enough =
+                possible.stream()
+                        .anyMatch(first ->
+                                choose(possible, first).withData().count() >= needed(view));
+        if (!enough && longhorn) {
+            objections.addForPods(
+                    view.listed().has(ReplicaSetting.class),
+                    "Longhorn has too few disks that take a volume of %s of %s"
+                            .formatted(PodResources.text("storage", claim.request().size()), made),
+                    Optional.empty());
+        } else if (!enough) {
+            objections.notModelled(
+                    "whether %s can make %d copies, which is more than there are nodes for them"
+                            .formatted(made, wanted));
+        } else if (certain.size() < needed(view)) {
+            objections.notModelled(
+                    "whether the disks of " + made + " take all new volumes together");
+        }
+        if (enough
+                && layout.traits().contains(Trait.ONLY_BESIDE_COPY)
+                && !Set.copyOf(certain)
+                        .containsAll(
+                                view.nodes().stream()
+                                        .filter(node -> NodeFit.admits(view, pod, node))
+                                        .toList())) {
+            objections.notModelled(
+                    "whether the pod gets a node that takes a copy, as " + made + " needs");
+        }
+        if (layout.copies() == 0
+                && view.listed()
+                        .about(ReplicaSetting.class, ReplicaSetting.COUNT)
+                        .findAny()
+                        .isEmpty()) {
+            objections.assume(made + " makes Longhorn's default of " + wanted + " replicas.");
+        }
     }
 }

@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Collects what speaks against a yes while a {@link PlacementReview} is answered. */
@@ -286,13 +285,16 @@ final class PlanObjections {
      */
     void judge(String policy, DatabaseHealth left, List<String> lose, Set<String> stuck) {
         if (left.result() == PolicyStatus.Result.UNKNOWN) {
-            add(false, policy + " without " + named(lose) + ": " + left.text(), Optional.empty());
+            add(
+                    false,
+                    policy + " without " + YesClause.named(lose) + ": " + left.text(),
+                    Optional.empty());
         } else if (left.result() == PolicyStatus.Result.FAIL) {
             add(
                     true,
                     policy
                             + " does not work without "
-                            + named(lose)
+                            + YesClause.named(lose)
                             + left.need().map(need -> ": " + need.text()).orElse("")
                             + left.cause(),
                     Optional.empty());
@@ -300,7 +302,11 @@ final class PlanObjections {
             add(
                     false,
                     "%s without %s: %s, and %s may find no node"
-                            .formatted(policy, named(lose), left.text(), String.join(", ", stuck)),
+                            .formatted(
+                                    policy,
+                                    YesClause.named(lose),
+                                    left.text(),
+                                    String.join(", ", stuck)),
                     Optional.empty());
         } else if (!left.lost().isEmpty()) {
             outages.add("in " + policy + " " + left.text());
@@ -352,15 +358,16 @@ final class PlanObjections {
                         : unknown.isEmpty() && !probable ? Verdict.YES : Verdict.UNKNOWN;
         Optional<ToDo> toDo =
                 probable ? enforce : (isNo() ? next : nextIfUnknown).stream().findFirst();
+        YesClause yes = new YesClause(scope, isStop(scope), untouched, outages);
         return new Status(
                 verdict,
                 switch (verdict) {
-                    case YES -> "Yes: " + yes(scope, lose, members, goals) + ".";
+                    case YES -> "Yes: " + yes.text(lose, members, goals) + ".";
                     case NO -> "No: " + first(against) + ".";
                     case UNKNOWN ->
                             probable
                                     ? "Probably: "
-                                            + yes(scope, lose, members, goals)
+                                            + yes.text(lose, members, goals)
                                             + ". But no policy is enforced, so kube-scheduler may"
                                             + " choose other nodes. With `enforcement: Enforce`"
                                             + " it is a yes."
@@ -393,59 +400,5 @@ final class PlanObjections {
                         : more == 1
                                 ? ". There is 1 more reason"
                                 : ". There are " + more + " more reasons");
-    }
-
-    private static String named(List<String> lose) {
-        return String.join(" and ", lose).replace('=', ' ');
-    }
-
-    private String yes(
-            PlanScope scope, List<String> lose, List<Member> members, List<GoalChange> goals) {
-        String who = scope.who() + (untouched.isEmpty() ? "" : " that is affected");
-        if (isStop(scope)) {
-            return "the stop of %s is allowed. Its claims keep the data, and it is down until its members run again"
-                    .formatted(who);
-        }
-        if (scope.isOnlyPlacement()) {
-            return "every pod of %s has a node. No policy says what it must survive".formatted(who);
-        }
-        if (!outages.isEmpty()) {
-            return "%s keeps what its policy asks for without %s, but %s"
-                    .formatted(who, named(lose), String.join("; ", outages));
-        }
-        if (!lose.isEmpty()) {
-            return who + " works without " + named(lose);
-        }
-        long placed = members.stream().filter(one -> one.change() != Move.GONE).count();
-        Set<String> survived = new LinkedHashSet<>();
-        goals.stream()
-                .filter(goal -> goal.after().isPresent() && !untouched.contains(goal.policy()))
-                .forEach(goal -> survived.add(goal.survived()));
-        if (survived.isEmpty()) {
-            return (placed == 0 || scope.isTrouble() ? "" : "every pod has a node, and ")
-                    + "no database is affected";
-        }
-        return (placed == 0 ? "" : "every member has a node, and ")
-                + who
-                + (scope.names().size() > 1 ? " survive" : " survives")
-                + " the loss of "
-                + failures(survived);
-    }
-
-    /** Those after which it fails over stand together. */
-    private static String failures(Set<String> survived) {
-        String later = Wording.AFTER_FAILOVER;
-        String atOnce =
-                survived.stream()
-                        .filter(each -> !each.endsWith(later) && !survived.contains(each + later))
-                        .collect(Collectors.joining(" or "));
-        String after =
-                survived.stream()
-                        .filter(each -> each.endsWith(later))
-                        .map(each -> each.replace(later, ""))
-                        .collect(Collectors.joining(" or "));
-        return after.isEmpty()
-                ? atOnce
-                : (atOnce.isEmpty() ? "" : atOnce + ", and that of ") + after + later;
     }
 }

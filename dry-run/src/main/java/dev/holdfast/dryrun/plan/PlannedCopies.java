@@ -2,12 +2,10 @@ package dev.holdfast.dryrun.plan;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.fit.NodeFit;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodResources;
@@ -108,59 +106,11 @@ final class PlannedCopies {
         return claim.storageClass().map(view::storageClass);
     }
 
-    /**
-     * Reports the volumes for which too few nodes take a copy. LINSTOR and Portworx may have hosts
-     * outside the cluster, so only Longhorn's lack is certain.
-     */
+    /** Reports the volumes for which too few nodes take a copy. */
     void doubtHosts(ClusterView view, PlanObjections objections) {
         for (NewVolume volume : volumes) {
-            volume.hosts.ifPresent(hosts -> {
-                String made = "StorageClass " + volume.made.name();
-                boolean longhorn = hosts.layout().system().equals(VolumeLayout.LONGHORN);
-                boolean enough =
-                        hosts.possible().stream()
-                                .anyMatch(first ->
-                                        hosts.choose(hosts.possible(), first).withData().count()
-                                                >= hosts.needed(view));
-                if (!enough && longhorn) {
-                    objections.addForPods(
-                            view.listed().has(ListedFact.ReplicaSetting.class),
-                            "Longhorn has too few disks that take a volume of %s of %s"
-                                    .formatted(
-                                            PodResources.text(
-                                                    "storage", volume.claim.request().size()),
-                                            made),
-                            Optional.empty());
-                } else if (!enough) {
-                    objections.notModelled(
-                            "whether %s can make %d copies, which is more than there are nodes for them"
-                                    .formatted(made, hosts.wanted()));
-                } else if (hosts.certain().size() < hosts.needed(view)) {
-                    objections.notModelled(
-                            "whether the disks of " + made + " take all new volumes together");
-                }
-                if (enough
-                        && hosts.layout().traits().contains(VolumeLayout.Trait.ONLY_BESIDE_COPY)
-                        && !Set.copyOf(hosts.certain())
-                                .containsAll(
-                                        view.nodes().stream()
-                                                .filter(node ->
-                                                        NodeFit.admits(view, volume.pod, node))
-                                                .toList())) {
-                    objections.notModelled(
-                            "whether the pod gets a node that takes a copy, as " + made + " needs");
-                }
-                if (hosts.layout().copies() == 0
-                        && view.listed()
-                                .about(
-                                        ListedFact.ReplicaSetting.class,
-                                        ListedFact.ReplicaSetting.COUNT)
-                                .findAny()
-                                .isEmpty()) {
-                    objections.assume(
-                            made + " makes Longhorn's default of " + hosts.wanted() + " replicas.");
-                }
-            });
+            volume.hosts.ifPresent(
+                    hosts -> hosts.doubt(view, volume.pod, volume.claim, objections));
         }
     }
 

@@ -200,7 +200,7 @@ final class WavesTest {
     @Test
     void theShortAnswerSaysWhenTheNextWaveMayBegin() throws Unanswerable {
         assertThat(WavesBrief.of(waves(ring())).text())
-                .contains("Begin a wave when", "No node to start on");
+                .contains("Begin a wave when", "Pods that stay Pending");
     }
 
     @Test

@@ -48,7 +48,8 @@ final class PlanThenApplyKT {
     }
 
     static Stream<PlanCase> mixes() {
-        return LongStream.rangeClosed(1, Long.getLong("holdfast.mixes", 40))
+        return LongStream.iterate(Long.getLong("holdfast.seed", 1), seed -> seed + 1)
+                .limit(Long.getLong("holdfast.mixes", 40))
                 .mapToObj(PlanCase::mix);
     }
 

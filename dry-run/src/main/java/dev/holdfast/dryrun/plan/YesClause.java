@@ -1,0 +1,73 @@
+package dev.holdfast.dryrun.plan;
+
+import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
+import dev.holdfast.dryrun.plan.PlacementReview.Member;
+import dev.holdfast.dryrun.plan.PlacementReview.Move;
+import dev.holdfast.status.Wording;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Says what holds in a plan without objections. The clause follows "Yes" or "Probably".
+ *
+ * @param stop whether the plan scales a database to 0
+ * @param untouched the policies that the question does not affect
+ * @param outages the outages that policies allow, as clauses
+ */
+record YesClause(PlanScope scope, boolean stop, Set<String> untouched, List<String> outages) {
+    /** Names lost domains for people, such as "zone a and node b1". */
+    static String named(List<String> lose) {
+        return String.join(" and ", lose).replace('=', ' ');
+    }
+
+    String text(List<String> lose, List<Member> members, List<GoalChange> goals) {
+        String who = scope.who() + (untouched.isEmpty() ? "" : " that is affected");
+        if (stop) {
+            return "the stop of %s is allowed. Its claims keep the data, and it is down until its members run again"
+                    .formatted(who);
+        }
+        if (scope.isOnlyPlacement()) {
+            return "every pod of %s has a node. No policy says what it must survive".formatted(who);
+        }
+        if (!outages.isEmpty()) {
+            return "%s keeps what its policy asks for without %s, but %s"
+                    .formatted(who, named(lose), String.join("; ", outages));
+        }
+        if (!lose.isEmpty()) {
+            return who + " works without " + named(lose);
+        }
+        long placed = members.stream().filter(one -> one.change() != Move.GONE).count();
+        Set<String> survived = new LinkedHashSet<>();
+        goals.stream()
+                .filter(goal -> goal.after().isPresent() && !untouched.contains(goal.policy()))
+                .forEach(goal -> survived.add(goal.survived()));
+        if (survived.isEmpty()) {
+            return (placed == 0 || scope.isTrouble() ? "" : "every pod has a node, and ")
+                    + "no database is affected";
+        }
+        return (placed == 0 ? "" : "every member has a node, and ")
+                + who
+                + (scope.names().size() > 1 ? " survive" : " survives")
+                + " the loss of "
+                + failures(survived);
+    }
+
+    /** Those after which it fails over stand together. */
+    private static String failures(Set<String> survived) {
+        String later = Wording.AFTER_FAILOVER;
+        String atOnce =
+                survived.stream()
+                        .filter(each -> !each.endsWith(later) && !survived.contains(each + later))
+                        .collect(Collectors.joining(" or "));
+        String after =
+                survived.stream()
+                        .filter(each -> each.endsWith(later))
+                        .map(each -> each.replace(later, ""))
+                        .collect(Collectors.joining(" or "));
+        return after.isEmpty()
+                ? atOnce
+                : (atOnce.isEmpty() ? "" : atOnce + ", and that of ") + after + later;
+    }
+}
