@@ -71,7 +71,7 @@ final class LocalityEventsTest {
             case "missed" -> cluster.change("db-0", pod -> pod.scheduler = Schedulers.DEFAULT);
             case "scheduler" -> cluster.change("db-0", pod -> pod.scheduler = "volcano");
             case "on" -> cluster.change(NodeState::cordoned, "a1");
-            case "more" -> cluster.db("db-1@a1");
+            case "closer" -> cluster.db("db-1@a1");
             case "no" -> cluster.copy("db-0", "a1", VolumeState.Copy.State.Unknown);
             default -> {}
         }
