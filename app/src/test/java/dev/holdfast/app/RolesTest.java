@@ -63,7 +63,16 @@ final class RolesTest {
                 .forEach(kind -> expected.add(kind.group() + "/" + kind.plural()));
 
         assertThat(granted("list", "watch")).isEqualTo(expected);
-        assertThat(granted("list")).containsExactly("policy/poddisruptionbudgets");
+    }
+
+    @Test
+    void whatOnlyQuestionsNeedMayOnlyBeListed() {
+        assertThat(granted("list"))
+                .containsExactly(
+                        "/limitranges",
+                        "/resourcequotas",
+                        "policy/poddisruptionbudgets",
+                        "scheduling.k8s.io/priorityclasses");
     }
 
     @Test
