@@ -65,7 +65,7 @@ public final class BundleInventory {
     /** The path of each such file, by its name. */
     private final Map<String, String> withoutObjects = new LinkedHashMap<>();
 
-    /** The same for files with nothing in them. */
+    /** The path of each empty file, by its name. */
     private final Map<String, String> empty = new LinkedHashMap<>();
 
     /** The same for files with objects whose kind nothing tells. */
