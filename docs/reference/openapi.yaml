@@ -693,6 +693,28 @@ components:
                   type: string
         unasked:
           type: string
+        copies:
+          type: array
+          items:
+            type: object
+            required:
+            - node
+            - volume
+            - persistentVolume
+            - reason
+            properties:
+              node:
+                type: string
+              volume:
+                type: string
+              persistentVolume:
+                type: boolean
+              claim:
+                type: string
+              reason:
+                type: string
+              provenBy:
+                type: string
     NodeTable:
       type: object
       required:
@@ -772,6 +794,28 @@ components:
                         type: string
               evidence:
                 type: string
+              copies:
+                type: array
+                items:
+                  type: object
+                  required:
+                  - node
+                  - volume
+                  - persistentVolume
+                  - reason
+                  properties:
+                    node:
+                      type: string
+                    volume:
+                      type: string
+                    persistentVolume:
+                      type: boolean
+                    claim:
+                      type: string
+                    reason:
+                      type: string
+                    provenBy:
+                      type: string
         findings:
           type: array
           items:
@@ -847,6 +891,28 @@ components:
                 type: array
                 items:
                   type: string
+              copies:
+                type: array
+                items:
+                  type: object
+                  required:
+                  - node
+                  - volume
+                  - persistentVolume
+                  - reason
+                  properties:
+                    node:
+                      type: string
+                    volume:
+                      type: string
+                    persistentVolume:
+                      type: boolean
+                    claim:
+                      type: string
+                    reason:
+                      type: string
+                    provenBy:
+                      type: string
               border:
                 type: object
                 required:
@@ -895,6 +961,28 @@ components:
                 type: array
                 items:
                   type: string
+              copies:
+                type: array
+                items:
+                  type: object
+                  required:
+                  - node
+                  - volume
+                  - persistentVolume
+                  - reason
+                  properties:
+                    node:
+                      type: string
+                    volume:
+                      type: string
+                    persistentVolume:
+                      type: boolean
+                    claim:
+                      type: string
+                    reason:
+                      type: string
+                    provenBy:
+                      type: string
               border:
                 type: object
                 required:

@@ -33,6 +33,16 @@ spec:
               state: {type: string}
               robustness: {type: string}
               currentNodeID: {type: string}
+              actualSize: {type: integer, format: int64}
+              lastDegradedAt: {type: string}
+              conditions:
+                type: array
+                nullable: true
+                items:
+                  type: object
+                  properties:
+                    type: {type: string}
+                    status: {type: string}
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition

@@ -56,6 +56,7 @@ final class RecordedStorageTest {
                     healthy replicas | made-mayastor-without-healthy | state: Online | state: Online, healthy: true | why db/db-1 | 0 | a1 Current, b1 Current
                     a proxy volume | made-portworx-storage-down | ha_level: '3'}, replica_sets | proxy_spec: {endpoint: nfs}}, none | why db/db-1 | 0 | outside the cluster
                     the delay after a node was deleted | offline-rebuild-attached | ^ | # | drain n3 --dry-run | 1 | replica-replenishment-wait-interval
+                    no copy from before the wipe | filled-from-wiped | (?m)^.*-r-164b78f0.*$ | "" | drain-check n3 --replace | 2 | delete no replica of claim det/d1
                     a stopped replica on a lost disk | offline-rebuild-lost-disk | ^ | # | drain-check n2 --replace | 2 | delete the replica of claim det/d1 on n1
                     """)
     void answer(

@@ -37,6 +37,7 @@ final class AssembledNodes {
     private final Map<String, TreeMap<ObjectId, String>> down = new HashMap<>();
     private final StorageHeartbeats pulses = new StorageHeartbeats();
     private final NodeDrivers drivers = new NodeDrivers();
+    private final StorageHosts hosts;
     private final Map<String, Long> readySince = new HashMap<>();
 
     /** What volumes of a profile know it by: its name and its drivers. */
@@ -51,6 +52,7 @@ final class AssembledNodes {
             BiConsumer<StorageProfile, String> renamed) {
         this.changes = changes;
         this.renamed = renamed;
+        this.hosts = new StorageHosts(profiles);
         for (StorageProfile profile : profiles) {
             called.put(
                     profile.name(),
@@ -99,7 +101,11 @@ final class AssembledNodes {
 
     void put(Map<ObjectId, List<StorageFact>> facts) {
         TreeSet<String> touched = new TreeSet<>();
+        List<StorageProfile> known = hosts.known();
         facts.forEach((id, said) -> enter(id, said, touched));
+        if (!known.equals(hosts.known())) {
+            touched.addAll(nodes.keySet());
+        }
         touched.forEach(this::publish);
     }
 
@@ -109,9 +115,11 @@ final class AssembledNodes {
                         .filter(StorageFact.NodeOf.class::isInstance)
                         .map(StorageFact.NodeOf.class::cast)
                         .toList();
-        @Nullable List<StorageFact.NodeOf> before =
-                now.isEmpty() ? said.remove(id) : said.put(id, now);
-        for (StorageFact.NodeOf fact : before == null ? List.<StorageFact.NodeOf>of() : before) {
+        List<StorageFact.NodeOf> before =
+                Objects.requireNonNullElse(
+                        now.isEmpty() ? said.remove(id) : said.put(id, now), List.of());
+        hosts.replace(before, now);
+        for (StorageFact.NodeOf fact : before) {
             down.computeIfPresent(
                     fact.node(),
                     (_, ids) -> {
@@ -131,6 +139,11 @@ final class AssembledNodes {
 
     void trust(StorageProfile profile, CopyIndex.Trust trust) {
         pulses.hear(profile.name(), trust instanceof CopyIndex.Trust.Fresh);
+        List<StorageProfile> known = hosts.known();
+        hosts.trust(profile, trust);
+        if (!known.equals(hosts.known())) {
+            nodes.keySet().forEach(this::publish);
+        }
     }
 
     /** Takes down those who gave no sign of life in their time. */
@@ -189,9 +202,12 @@ final class AssembledNodes {
                         .flatMap(profile -> called.getOrDefault(profile, List.of()).stream())
                         .sorted()
                         .toList();
+        NodeState.MissingDrivers missing =
+                drivers.missingOn(name, readySince.getOrDefault(name, 0L));
         NodeState joined =
                 node.withoutStorage(sources)
-                        .with(drivers.missingOn(name, readySince.getOrDefault(name, 0L)));
+                        .withoutDisksOf(hosts.driversWithoutDisks(name, missing))
+                        .with(missing);
         if (!joined.equals(published.put(name, joined))) {
             changes.accept(new Change.NodePut(joined));
         }

@@ -59,8 +59,10 @@ public final class ViewAssembly {
         switch (fact) {
             case ObservedObject.OfNode node -> nodes.put(node);
             case ObservedObject.OfDrivers(var names) -> nodes.putDrivers(id.name(), names);
-            case ObservedObject.OfCsiDriver(boolean attachRequired) ->
-                    putDriver(id.name(), attachRequired);
+            case ObservedObject.OfCsiDriver(boolean attachRequired) -> {
+                volumes.installed(id.name());
+                putDriver(id.name(), attachRequired);
+            }
             case ObservedObject.OfPod(var pod) -> {
                 systems.see(pod);
                 if (!pod.equals(view.pod(pod.namespace(), pod.name()))) {
@@ -73,6 +75,7 @@ public final class ViewAssembly {
                 }
             }
             case ObservedObject.OfStorageClass(var read) -> {
+                volumes.installed(read.provisioner());
                 // What a storage system lists stands above the annotation, also for volumes to
                 // come.
                 var storageClass =
@@ -241,7 +244,15 @@ public final class ViewAssembly {
         nodes.tick(nanos);
     }
 
-    /** The storage systems that have volumes. */
+    /**
+     * The storage systems that have a PersistentVolume, a StorageClass or a CSIDriver. Any of them
+     * may keep volumes that Kubernetes does not know.
+     */
+    public List<StorageProfile> installedProfiles() {
+        return volumes.installedProfiles();
+    }
+
+    /** The storage systems that have a PersistentVolume. */
     public List<StorageProfile> usedProfiles() {
         return volumes.usedProfiles();
     }

@@ -50,6 +50,11 @@ public enum OutputFormat {
                 : Json.MAPPER.writeValueAsString(document) + "\n";
     }
 
+    /** Returns records as the maps and lists that {@link #write} would print. */
+    public static Object tree(Object document) {
+        return Json.MAPPER.convertValue(document, Object.class);
+    }
+
     /** Fields come in the order of their record. An empty list stays; an empty optional goes. */
     private static <B extends MapperBuilder<?, B>> B forRecords(B builder) {
         return builder.disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)

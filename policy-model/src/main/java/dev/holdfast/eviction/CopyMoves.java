@@ -128,10 +128,15 @@ public final class CopyMoves {
                 && NeededCopies.lacksWithout(view, Volume.DEFAULT, listed, node);
     }
 
-    /** A node to which the storage system can move a copy by itself. */
+    /**
+     * A node to which the storage system can move a copy by itself. None while the new copy may be
+     * filled from a wiped one.
+     */
     private static Optional<String> target(ClusterView view, VolumeState volume, String from) {
         VolumeRepair repair = new VolumeRepair(view, volume, listed(volume));
-        return repair.does(StorageHabit.MOVES_LAST) && repair.listed().runs(view, from)
+        return repair.does(StorageHabit.MOVES_LAST)
+                        && repair.listed().runs(view, from)
+                        && repair.ofTrustedWipedCopies().isEmpty()
                 ? repair.targets().filter(node -> !node.equals(from)).min(Comparator.naturalOrder())
                 : Optional.empty();
     }

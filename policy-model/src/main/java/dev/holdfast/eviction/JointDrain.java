@@ -89,7 +89,7 @@ public final class JointDrain {
             ClusterView view, StorageDrain copies, Instant now, boolean replace) {
         VolumesByNode volumes = new VolumesByNode(view);
         Optional<ReplacedDisks> replaced =
-                replace ? Optional.of(new ReplacedDisks(view, volumes)) : Optional.empty();
+                replace ? Optional.of(new ReplacedDisks(view)) : Optional.empty();
         return new JointDrain(
                 new Origin(view, copies, volumes, now, replaced, new HashMap<>()),
                 view,
@@ -109,6 +109,18 @@ public final class JointDrain {
     /** The same with the first reasons only. Its drain is of no use unless it is allowed. */
     public Step tryWith(List<String> more, List<PodState> members) {
         return new Adding(false).add(more, members);
+    }
+
+    /**
+     * Returns the copies of volumes that are destroyed if only these nodes go; absent unless the
+     * nodes are replaced.
+     */
+    public Optional<List<ReplacedCopy>> replacedCopies(List<String> only) {
+        Set<String> names = Set.copyOf(only);
+        return origin.replaced.map(disks ->
+                only.stream()
+                        .flatMap(node -> disks.copiesOn(node, names::contains).stream())
+                        .toList());
     }
 
     /** Whether a storage system keeps copies of volumes on nodes. */
@@ -141,8 +153,8 @@ public final class JointDrain {
             more.forEach(node -> down = down.with(node, true));
             List<PodState> pods = new ArrayList<>(members);
             origin.replaced.ifPresent(disks -> {
-                members.forEach(pod -> note(disks.ofUnknownPlaces(pod)));
-                more.forEach(node -> note(disks.lose(view, node, down::containsKey, pods::add)));
+                members.forEach(pod -> note(disks.ofUnreadVolumes(pod)));
+                more.forEach(node -> note(disks.lose(node, down::containsKey, pods::add)));
             });
             join(pods).forEach(this::evict);
             Set<String> poorer = new TreeSet<>();
@@ -150,7 +162,7 @@ public final class JointDrain {
             // A member that must start elsewhere may have needed one of those copies.
             poorer.stream().filter(gone::containsKey).forEach(this::evict);
             if (allowed) {
-                note(origin.copies.ofUnknownCopies(List.of()));
+                note(origin.copies.ofUnknownCopies(more, List.of()));
             }
             return new Step(
                     new JointDrain(origin, view, down, gone),

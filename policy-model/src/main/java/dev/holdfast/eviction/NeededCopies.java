@@ -35,7 +35,7 @@ final class NeededCopies {
     private final TreeMap<String, Unread> unread = new TreeMap<>();
 
     /** A member whose copies may be on any node, and why nobody knows. */
-    record Unread(PolicyMembers policy, PodState pod, String cause) {}
+    record Unread(PolicyMembers policy, PodState pod, VolumeState volume, String cause) {}
 
     NeededCopies(ClusterView view, List<PolicyMembers> policies) {
         this.view = view;
@@ -64,10 +64,12 @@ final class NeededCopies {
         }
     }
 
-    /** The first by name for each cause. */
+    /** The first by name for each driver and cause. */
     List<Unread> unread() {
-        Map<String, Unread> first = new LinkedHashMap<>();
-        unread.values().forEach(one -> first.putIfAbsent(one.cause(), one));
+        Map<List<String>, Unread> first = new LinkedHashMap<>();
+        unread.values()
+                .forEach(
+                        one -> first.putIfAbsent(List.of(one.volume().driver(), one.cause()), one));
         return List.copyOf(first.values());
     }
 
@@ -82,7 +84,8 @@ final class NeededCopies {
                 continue;
             }
             if (volume.copies() instanceof VolumeState.Copies.Unknown(String cause, _, _)) {
-                unread.putIfAbsent(pod.key(), new Unread(policy, pod, cause));
+                unread.putIfAbsent(
+                        pod.key() + " " + volume.driver(), new Unread(policy, pod, volume, cause));
             } else if (volume.copies() instanceof Listed listed) {
                 addVoters(view.storageSystemOf(volume), pod);
                 for (String node : needed(view, first.volume(), listed, () -> List.of(pod))) {

@@ -51,7 +51,7 @@ public final class NodeDrain {
             if (answer.allowed() || stored.result() == EvictionResult.REFUSED) {
                 answer = answer.and(stored);
             } else {
-                answer = answer.and(copies.ofUnknownCopies(going));
+                answer = answer.and(copies.ofUnknownCopies(List.of(node), going));
             }
         } else if (answer.reasons().stream().anyMatch(NodeDrain::offersPause)) {
             // Nobody should accept a pause, and only then hear that the copies keep the node.

@@ -138,6 +138,10 @@ final class OtherVolumes {
         }
         unlisted.stream()
                 .filter(used -> concerned.test(used.volume) && !goesAnyway(used, node))
+                .filter(used ->
+                        Optional.ofNullable(view.node(node))
+                                .map(it -> it.mayHaveCopyOf(used.volume))
+                                .orElse(true))
                 .findFirst()
                 .ifPresent(used ->
                         findings.unknown(
@@ -147,7 +151,7 @@ final class OtherVolumes {
                                                 users(used),
                                                 ((VolumeState.Copies.Unknown) used.volume.copies())
                                                         .cause()),
-                                List.of(UnknownRemedies.readStorage(used.volume))));
+                                List.of(UnknownRemedies.readStorage(view, used.volume))));
         return findings.answer();
     }
 
@@ -217,9 +221,7 @@ final class OtherVolumes {
                             view,
                             node,
                             List.of(used.volume),
-                            List.of(
-                                    "claim "
-                                            + new VolumeRepair(view, used.volume, listed).claim()));
+                            List.of(VolumeRepair.subject(view, used.volume.name())));
             if (seesUsers(used)) {
                 findings.refused(ReasonCode.LAST_COPY, found, remedy);
             } else {

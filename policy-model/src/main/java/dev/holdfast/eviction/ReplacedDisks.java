@@ -2,59 +2,42 @@ package dev.holdfast.eviction;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.holdfast.eviction.ReplacedCopy.Clearance;
 import dev.holdfast.policy.Role;
+import dev.holdfast.reason.FactRemedy;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.VolumeState;
+import dev.holdfast.view.VolumeState.Copies;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is lost with the disks of nodes that never come back. {@link DeletedData} judges what that
- * does to a database. Making one looks at every volume and pod.
+ * Accounts for everything on the disks of nodes that never come back. Each copy of a volume there
+ * is a {@link ReplacedCopy}, and one without a clearance makes the answer unknown. For example, a
+ * retained volume whose claim was deleted keeps the node with its only replica. {@link DeletedData}
+ * judges the copies that are left to a database. Making one looks at every volume and pod.
  */
 final class ReplacedDisks {
 
     private final ClusterView view;
-    private final VolumesByNode volumes;
-
-    /** By node, the names of the volumes on its disks. */
-    private final Map<String, List<String>> local = new HashMap<>();
-
-    /**
-     * The volumes without a pod whose storage system does not say where they are, by their claims.
-     */
-    private final TreeMap<String, VolumeState> unlisted = new TreeMap<>();
+    private final NodeDisks disks;
 
     /** By their {@link #awaitedNode}. */
     private final Map<String, List<PodState>> waiting = new HashMap<>();
 
-    ReplacedDisks(ClusterView view, VolumesByNode volumes) {
+    ReplacedDisks(ClusterView view) {
         this.view = view;
-        this.volumes = volumes;
-        view.forEachVolume(volume -> {
-            @Nullable String claim = view.claimOf(volume.name());
-            if (claim != null
-                    && volume.isUnlisted()
-                    && !volume.isUnused()
-                    && view.usersOf(volume.name()).isEmpty()) {
-                unlisted.put(claim, volume);
-            }
-            for (NodeState node : DataVolume.nodesWithDisk(view, DataVolume.placed(view, volume))) {
-                local.computeIfAbsent(node.name(), _ -> new ArrayList<>()).add(volume.name());
-            }
-        });
+        this.disks = new NodeDisks(view);
         view.forEachPod(pod ->
                 awaitedNode(view, pod)
                         .filter(_ -> firstRoles(pod).findAny().isPresent())
@@ -74,75 +57,165 @@ final class ReplacedDisks {
     }
 
     /**
-     * Unknown if a claim is lost with one more node, and is not the data of a database.
+     * Returns an entry for each copy on a node.
      *
-     * @param left the view without the copies on the nodes before
+     * @param replaced tests the names of all nodes that go
+     */
+    List<ReplacedCopy> copiesOn(String node, Predicate<String> replaced) {
+        return disks.on(node).stream()
+                .map(volume ->
+                        new ReplacedCopy(
+                                node,
+                                volume,
+                                Optional.ofNullable(view.claimOf(volume.name())),
+                                clearance(volume, replaced)))
+                .toList();
+    }
+
+    private Optional<Clearance> clearance(VolumeState volume, Predicate<String> replaced) {
+        Optional<String> proof = proof(volume, replaced);
+        List<PodState> members = losingMembers(volume, replaced);
+        if (!members.isEmpty() && members.size() == view.usersOf(volume.name()).size()) {
+            return Optional.of(
+                    members.stream().allMatch(this::isLossAccepted)
+                            ? new ReplacedCopy.LossAccepted()
+                            : new ReplacedCopy.DatabaseDecides());
+        }
+        return NodeDisks.whyNoData(view, volume)
+                .<Clearance>map(fact -> fact)
+                .or(() ->
+                        proof.filter(_ -> WipedCopies.doubt(view).allowed())
+                                .map(ReplacedCopy.OtherCopy::new));
+    }
+
+    private Optional<String> proof(VolumeState volume, Predicate<String> replaced) {
+        return volume.copies() instanceof Copies.Listed listed
+                ? listed.proofWithout(view, replaced)
+                : Optional.empty();
+    }
+
+    /** Returns the members that are known to lose their data with a volume, wherever they run. */
+    private List<PodState> losingMembers(VolumeState volume, Predicate<String> replaced) {
+        return NodeDisks.isUnlocated(volume)
+                        || DataVolume.isEmpty(view, volume)
+                        || proof(volume, replaced).isPresent()
+                ? List.of()
+                : view.usersOf(volume.name()).stream()
+                        .filter(pod -> isData(volume.name(), pod))
+                        .toList();
+    }
+
+    private boolean isLossAccepted(PodState pod) {
+        return view.facts(pod.namespace()).accepted().lossWithNode().contains(pod.name());
+    }
+
+    /**
+     * Judges the copies on one more node.
+     *
      * @param replaced tests the names of all nodes that go
      * @param emptied gets the members that lose their data, wherever they run
      */
-    EvictionAnswer lose(
-            ClusterView left, String node, Predicate<String> replaced, Consumer<PodState> emptied) {
+    EvictionAnswer lose(String node, Predicate<String> replaced, Consumer<PodState> emptied) {
         waiting.getOrDefault(node, List.of()).forEach(emptied);
-        List<String> names = new ArrayList<>(local.getOrDefault(node, List.of()));
-        names.addAll(volumes.withCopyOn(node));
         EvictionFindings findings = new EvictionFindings();
-        if (!volumes.withCopyOn(node).isEmpty()) {
-            findings.lose(
-                    "copies of volumes are lost, and the storage system must rebuild them before other nodes go");
-        }
-        Optional.ofNullable(unlisted.firstEntry())
-                .ifPresent(first ->
-                        findings.unknown(
-                                "the storage system does not say where the copies of claim %s are, so its data may be lost with %s"
-                                        .formatted(first.getKey(), node),
-                                List.of(UnknownRemedies.readStorage(first.getValue()))));
-        for (String name : names) {
-            VolumeState volume = DataVolume.placed(left, requireNonNull(left.volume(name)));
-            @Nullable String claim = left.claimOf(name);
-            if (claim != null
-                    && volume.copies() instanceof VolumeState.Copies.Listed listed
-                    && listed.mayHaveCurrent(node)) {
-                findings.lose(
-                        "the copy of claim %s on %s has an unknown state, and may have writes that no other copy has"
-                                .formatted(claim, node));
-            }
-            if (claim == null) {
-                continue;
-            }
-            if (!DataVolume.liesOnlyOn(left, volume, replaced)) {
-                if (volume.copies() instanceof VolumeState.Copies.Listed listed
-                        && listed.withData().anyMatch(node::equals)) {
-                    findings.add(WipedCopies.doubt(left));
-                }
-                continue;
-            }
-            List<PodState> users = view.usersOf(name);
-            users.stream().filter(pod -> isData(name, pod)).forEach(emptied);
-            if (users.isEmpty()
-                    || !users.stream().allMatch(pod -> isData(name, pod) || goesWith(name, pod))) {
-                findings.unknown(
-                        "the data of claim %s would be lost with %s, and nothing says that it exists elsewhere"
-                                .formatted(claim, node),
-                        List.of(
-                                VolumeRepair.of(view, view.volume(name))
-                                        .flatMap(repair -> repair.remedy(node))
-                                        .orElse(
-                                                new Remedy.InWords(
-                                                        "copy the data, or delete the claim if nobody needs it"))));
+        for (ReplacedCopy copy : copiesOn(node, replaced)) {
+            losingMembers(copy.volume(), replaced).forEach(emptied);
+            warn(copy, findings);
+            if (copy.clearance().isEmpty()) {
+                findings.add(
+                        proof(copy.volume(), replaced).isPresent()
+                                ? WipedCopies.doubt(view)
+                                : unaccounted(copy));
             }
         }
         return findings.answer();
     }
 
-    /** Unknown if a claim of a member may lie on its node, and nothing tells. */
-    EvictionAnswer ofUnknownPlaces(PodState member) {
+    private void warn(ReplacedCopy copy, EvictionFindings findings) {
+        if (copy.volume().copies() instanceof Copies.Listed listed
+                && !(copy.clearance().orElse(null) instanceof ReplacedCopy.NoData)) {
+            findings.lose(
+                    "copies of volumes are lost, and the storage system must rebuild them before other nodes go");
+            if (listed.mayHaveCurrent(copy.node())
+                    && listed.copies().stream()
+                            .noneMatch(one ->
+                                    one.node().equals(copy.node()) && one.past().wiped() > 0)) {
+                findings.lose(
+                        "the copy of %s on %s has an unknown state, and may have writes that no other copy has"
+                                .formatted(
+                                        VolumeRepair.subject(view, copy.volume().name()),
+                                        copy.node()));
+            }
+        }
+    }
+
+    /** Names a copy without a clearance, and the ways to give it one. */
+    private EvictionAnswer unaccounted(ReplacedCopy copy) {
+        VolumeState volume = copy.volume();
+        String subject = VolumeRepair.subject(view, volume.name());
+        if (volume.standsForUnreadVolumes() && volume.copies() instanceof Copies.Unknown unknown) {
+            return EvictionAnswer.unknown(
+                    "a storage system may keep volumes without a PersistentVolume on %s, and cannot be read (%s)"
+                            .formatted(copy.node(), unknown.cause()),
+                    List.of(new Remedy.InWords("let Holdfast read that storage system")));
+        }
+        if (volume.isUnlisted()) {
+            return EvictionAnswer.unknown(
+                    "the storage system does not say where the copies of %s are, so its data may be lost with %s"
+                            .formatted(subject, copy.node()),
+                    List.of(UnknownRemedies.readStorage(view, volume)));
+        }
+        if (NodeDisks.isUnlocated(volume)) {
+            return EvictionAnswer.unknown(
+                    "whether the data of %s would be lost with %s is unknown: nothing says which node has it"
+                            .formatted(subject, copy.node()),
+                    List.of(
+                            new FactRemedy.DescribeStorage("PersistentVolume", volume.name()),
+                            copyOrDelete(copy)));
+        }
+        List<Remedy> remedies = new ArrayList<>();
+        VolumeRepair.of(view, view.volume(volume.name()))
+                .flatMap(repair -> repair.remedy(copy.node()))
+                .ifPresent(remedies::add);
+        if (remedies.isEmpty() || copy.claim().isEmpty()) {
+            remedies.add(copyOrDelete(copy));
+        }
+        String lacking = volume.hasPersistentVolume() ? "known claim" : "PersistentVolume";
+        return EvictionAnswer.unknown(
+                "the data of %s%s would be lost with %s, and nothing says that it exists elsewhere"
+                        .formatted(
+                                subject,
+                                copy.claim().isPresent() ? "" : ", which has no " + lacking + ",",
+                                copy.node()),
+                remedies);
+    }
+
+    private Remedy copyOrDelete(ReplacedCopy copy) {
+        if (copy.claim().isPresent()) {
+            return new Remedy.InWords("copy the data, or delete the claim if nobody needs it");
+        }
+        String what =
+                copy.volume().hasPersistentVolume()
+                        ? "the PersistentVolume"
+                        : "the volume in its storage system";
+        boolean alsoInStorage =
+                copy.volume().hasPersistentVolume()
+                        && VolumeRepair.of(view, view.volume(copy.volume().name())).isPresent();
+        return new Remedy.InWords(
+                "copy the data, or delete %s%s if nobody needs it"
+                        .formatted(
+                                what,
+                                alsoInStorage ? " and the volume in its storage system" : ""));
+    }
+
+    /**
+     * Unknown if the claim or the volume of a member was not read: it may lie on the member's node.
+     */
+    EvictionAnswer ofUnreadVolumes(PodState member) {
         EvictionFindings findings = new EvictionFindings();
         for (DataVolume data : DataVolume.allOf(view, member)) {
-            @Nullable VolumeState volume = data.volume();
             @Nullable String cause = data.unknownCause();
-            if (cause != null
-                    && !data.goesWith(member)
-                    && (volume == null || VolumeState.isOnANode(volume.driver()))) {
+            if (cause != null && !data.goesWith(member) && data.volume() == null) {
                 findings.unknown(
                         "whether the data of %s would be lost with its node is unknown: %s"
                                 .formatted(member.key(), cause),
@@ -164,12 +237,6 @@ final class ReplacedDisks {
         return firstRoles(pod)
                 .flatMap(role -> DataVolume.of(view, role, pod).stream())
                 .anyMatch(data -> is(volume, data));
-    }
-
-    /** Any eviction deletes an ephemeral volume. */
-    private boolean goesWith(String volume, PodState pod) {
-        return DataVolume.allOf(view, pod).stream()
-                .anyMatch(data -> is(volume, data) && data.goesWith(pod));
     }
 
     private static boolean is(String name, DataVolume data) {

@@ -171,16 +171,21 @@ public final class StorageDrain {
                         List.of(CopyMoves.remedy(view, node, List.of(pod))));
             }
         }
-        return answer.and(ofUnknownCopies(List.of()));
+        return answer.and(ofUnknownCopies(List.of(node), List.of()));
     }
 
     /**
-     * Unknown where the copies of some member may be on any node.
+     * Unknown where the copies of some member are unknown, and may be on one of these nodes.
      *
      * @param judged pods whose databases have an answer already
      */
-    EvictionAnswer ofUnknownCopies(List<PodState> judged) {
+    EvictionAnswer ofUnknownCopies(List<String> nodes, List<PodState> judged) {
         return needed().unread().stream()
+                .filter(unread ->
+                        nodes.stream()
+                                .map(view::node)
+                                .anyMatch(node ->
+                                        node == null || node.mayHaveCopyOf(unread.volume())))
                 .filter(unread -> judged.stream().noneMatch(unread.policy()::selects))
                 .limit(MOST_CAUSES)
                 .map(this::unknown)

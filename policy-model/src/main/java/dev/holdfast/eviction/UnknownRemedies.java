@@ -14,6 +14,7 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Topology;
+import dev.holdfast.view.VolumeRetention;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copies.Listed;
 import java.util.ArrayList;
@@ -167,7 +168,7 @@ final class UnknownRemedies {
             if (volume != null
                     && volume.copies() instanceof VolumeState.Copies.Unknown unknown
                     && unknown.silent()) {
-                return Optional.of(readStorage(volume));
+                return Optional.of(readStorage(view, volume));
             }
             @Nullable StoredAnnotation where = data.annotation();
             if (where != null && data.unknownCause() != null) {
@@ -181,7 +182,15 @@ final class UnknownRemedies {
     }
 
     /** For a volume whose storage system keeps copies on nodes, and does not say on which. */
-    static Remedy readStorage(VolumeState volume) {
+    static Remedy readStorage(ClusterView view, VolumeState volume) {
+        if (volume.retention() == VolumeRetention.NOT_IN_STORAGE) {
+            @Nullable String claim = view.claimOf(volume.name());
+            return new Remedy.InWords(
+                    "the storage system does not list volume %s. If the volume was deleted there, delete %sthe PersistentVolume; otherwise add its objects to the dump"
+                            .formatted(
+                                    volume.name(),
+                                    claim == null ? "" : "the claim " + claim + " and "));
+        }
         return new Remedy.InWords(
                 "let Holdfast read the storage system of volume %s: add its objects to the dump, or name and check its server"
                         .formatted(volume.name()));

@@ -44,6 +44,19 @@ public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) 
         return Objects.requireNonNullElse(view.claimOf(volume.name()), volume.name());
     }
 
+    /** Returns what messages call a volume: {@code claim db/data}, or else {@code volume pv-1}. */
+    public static String subject(ClusterView view, String volume) {
+        @Nullable String claim = view.claimOf(volume);
+        return claim == null ? "volume " + volume : "claim " + claim;
+    }
+
+    /**
+     * Returns what messages call this volume: {@code claim db/data}, or else {@code volume pv-1}.
+     */
+    public String subject() {
+        return subject(view, volume.name());
+    }
+
     private Hosts hosts() {
         return Optional.ofNullable(view.storageSystemOf(volume))
                 .flatMap(StorageSystemState::hosts)
@@ -90,7 +103,56 @@ public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) 
     private Optional<NoRebuild> ofDetached() {
         return hosts().toRebuildDetached()
                 .filter(_ -> awaitsAttachment())
-                .map(setting -> new StorageRemedy.RebuildDetached(listed.system(), setting));
+                .map(setting ->
+                        ofTrustedWipedCopies()
+                                .orElseGet(() ->
+                                        new StorageRemedy.RebuildDetached(
+                                                listed.system(),
+                                                setting,
+                                                view.claimOf(volume.name()) != null)));
+    }
+
+    /**
+     * Returns what to do while the storage system takes a wiped copy, or one that may have been
+     * filled from it, for a good one. An attachment would put that copy into service, so this comes
+     * before any other advice. A system that tells no time of a rebuild notices an empty disk by
+     * itself.
+     */
+    public Optional<NoRebuild> ofTrustedWipedCopies() {
+        if (listed.copies().stream().noneMatch(VolumeRepair::isUncounted)) {
+            return Optional.empty();
+        }
+        List<String> wiped =
+                nodesOf(copy -> isUncounted(copy) && copy.state() == Copy.State.DiskFailed);
+        List<String> newer =
+                nodesOf(copy -> copy.state() == Copy.State.Rebuilding || isDoubtful(copy));
+        boolean hasOlder =
+                listed.serving()
+                        .anyMatch(host ->
+                                listed.runs(view, host) && !Listed.isBeingRemoved(view, host));
+        Optional<String> vouch =
+                listed.copies().stream()
+                        .filter(copy ->
+                                !hasOlder && isDoubtful(copy) && view.node(copy.node()) != null)
+                        .findFirst()
+                        .map(copy ->
+                                StorageRemedy.DeleteWipedCopies.vouching(
+                                        copy.node(), copy.past().filled()));
+        return Optional.of(
+                new StorageRemedy.DeleteWipedCopies(
+                        listed.system(), subject(), wiped, newer, hasOlder, vouch));
+    }
+
+    private static boolean isDoubtful(Copy copy) {
+        return isUncounted(copy) && copy.state() == Copy.State.Unknown;
+    }
+
+    private static boolean isUncounted(Copy copy) {
+        return copy.past().wiped() > 0 && copy.past().filled() > 0;
+    }
+
+    private List<String> nodesOf(Predicate<Copy> test) {
+        return listed.copies().stream().filter(test).map(Copy::node).distinct().toList();
     }
 
     /** Why the copies that it lacks now are not rebuilt. */
@@ -102,7 +164,8 @@ public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) 
                         && lost.stream().allMatch(this::takesNothingBack)
                         && !isRebuilding()
                         && targets().findAny().isEmpty();
-        return ofDetached()
+        return ofTrustedWipedCopies()
+                .or(this::ofDetached)
                 .or(() -> closed ? Optional.of(noTarget(_ -> false)) : Optional.empty())
                 .or(this::ofLostCopy);
     }
@@ -117,11 +180,11 @@ public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) 
                 return hosts().toRebuildSooner()
                         .map(setting ->
                                 new StorageRemedy.SkipDelay(
-                                        listed.system(), copy.node(), claim(), setting));
+                                        listed.system(), copy.node(), subject(), setting));
             }
             if (copy.state() == Copy.State.DiskFailed && isDetached() && needsNoPod()) {
                 return Optional.of(
-                        new StorageRemedy.DeleteLostCopy(listed.system(), copy.node(), claim()));
+                        new StorageRemedy.DeleteLostCopy(listed.system(), copy.node(), subject()));
             }
         }
         return Optional.empty();
@@ -198,14 +261,29 @@ public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) 
         return new StorageRemedy.OpenNode(listed.system(), closed);
     }
 
-    /** For the first copy that only a drain knows to be lost. */
-    public Optional<Remedy> ofWiped() {
+    /** For the copies that do not count because a drain has wiped a disk. */
+    private Optional<Remedy> ofWiped() {
         return listed.copies().stream()
-                .filter(copy -> copy.past().wiped() > 0)
+                .filter(copy -> copy.past().wiped() > 0 && copy.state() == Copy.State.DiskFailed)
                 .findFirst()
-                .map(copy ->
+                .<Remedy>map(copy ->
                         new StorageRemedy.AwaitRebuild(
-                                claim(), copy.node(), copy.past().wiped(), obstacle()));
+                                subject(), copy.node(), copy.past().wiped(), obstacle()))
+                .or(this::ofTrustedWipedCopies);
+    }
+
+    /** For a volume with other current copies on nodes that are being removed. */
+    private Optional<Remedy> ofRemovedNodes(String node) {
+        List<String> removed =
+                listed.current()
+                        .filter(host ->
+                                !host.equals(node)
+                                        && listed.runs(view, host)
+                                        && Listed.isBeingRemoved(view, host))
+                        .toList();
+        return removed.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new StorageRemedy.CopyToLastingNode(subject(), removed));
     }
 
     /**
@@ -213,17 +291,18 @@ public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) 
      * ask for one.
      */
     public Optional<Remedy> remedy(String node) {
-        Remedy wait = new Remedy.WaitForCopies(List.of("claim " + claim()));
-        if (isRebuilding()) {
+        Remedy wait = new Remedy.WaitForCopies(List.of(subject()));
+        if (isRebuilding() && ofTrustedWipedCopies().isEmpty()) {
             return Optional.of(wait);
         }
         return ofWiped()
+                .or(() -> ofRemovedNodes(node))
                 .or(() ->
                         listed.mayBeAhead()
                                 .findFirst()
                                 .map(host ->
                                         new StorageRemedy.ChooseCopy(
-                                                listed.system(), host, claim())))
+                                                listed.system(), host, subject())))
                 .or(() ->
                         listed.withData()
                                 .filter(other ->
@@ -233,7 +312,7 @@ public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) 
                                 .findFirst()
                                 .map(other ->
                                         new StorageRemedy.RepairStorage(
-                                                listed.system(), other, claim())))
+                                                listed.system(), other, subject())))
                 .or(() ->
                         obstacle()
                                 .filter(_ ->

@@ -16,22 +16,27 @@ import dev.holdfast.view.VolumeState.Copy;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The copies that were on a node when a drain began the command that replaces it. Storage systems
- * notice a wiped disk late, so these copies are lost until something proves otherwise. No clocks
- * are compared. This is a stored format.
+ * notice a wiped disk late, so these copies are lost until something proves otherwise. This is a
+ * stored format.
  *
  * @param at when the command began, in seconds since the epoch
  * @param back whether the command has ended, and the node was back or gone
+ * @param doubtful the copies that may have been filled from these. They stay in the record when the
+ *     wiped copy is deleted. A record of format 5 has none
  */
-public record WipedNode(String node, long at, boolean back, List<Lost> copies) {
+public record WipedNode(
+        String node, long at, boolean back, List<Lost> copies, List<DoubtfulCopy> doubtful) {
     /**
      * For {@link Lost#filled} where the storage system was silent. Any copy on the node is meant.
      */
@@ -40,6 +45,12 @@ public record WipedNode(String node, long at, boolean back, List<Lost> copies) {
     public WipedNode {
         requireNonNull(node);
         copies = List.copyOf(copies);
+        doubtful = List.copyOf(Objects.requireNonNullElse(doubtful, List.of()));
+    }
+
+    /** Whether the record is about no copy, and can be dropped. */
+    public boolean hasNoCopies() {
+        return copies.isEmpty() && doubtful.isEmpty();
     }
 
     /**
@@ -72,6 +83,13 @@ public record WipedNode(String node, long at, boolean back, List<Lost> copies) {
 
         private static Lost unseen(String volume) {
             return new Lost(volume, 0, UNSEEN, false, true, false);
+        }
+
+        private Stream<Lost> renamed(RenamedVolumes names, String node) {
+            return local
+                    ? Stream.of(this)
+                    : names.namesOf(volume, node, new Copy.Past(id, filled, 0)).stream()
+                            .map(name -> new Lost(name, id, filled, false, due, noticed));
         }
 
         private boolean is(Copy copy) {
@@ -109,18 +127,24 @@ public record WipedNode(String node, long at, boolean back, List<Lost> copies) {
     /** For a command that begins now. This looks at every volume. */
     public static WipedNode of(ClusterView view, String node, Instant now) {
         List<Lost> copies = new ArrayList<>();
+        @Nullable NodeState state = view.node(node);
         view.forEachVolume(volume -> {
             if (DataVolume.isEmpty(view, volume)) {
                 return;
             }
-            if (volume.isUnlisted()) {
-                copies.add(Lost.unseen(volume.name()));
-            } else {
+            if (!volume.isUnlisted()) {
                 on(view, volume, node).forEach(copy -> copies.add(Lost.of(volume, copy)));
+            } else if (state == null || state.mayHaveCopyOf(volume)) {
+                copies.add(Lost.unseen(volume.name()));
             }
         });
         copies.sort(Comparator.comparing(Lost::volume));
-        return new WipedNode(node, now.getEpochSecond(), false, copies);
+        return new WipedNode(node, now.getEpochSecond(), false, copies, List.of());
+    }
+
+    /** Returns this record with the doubts that an earlier replacement of the node has left. */
+    public WipedNode after(WipedNode earlier) {
+        return new WipedNode(node, at, back, copies, earlier.doubtful);
     }
 
     /**
@@ -162,9 +186,8 @@ public record WipedNode(String node, long at, boolean back, List<Lost> copies) {
             return this;
         }
         List<Lost> open = copies.stream().filter(lost -> !lost.noticed || lost.filled > 0).toList();
-        return new WipedNode(
-                        node, at, true, new WipedNode(node, at, false, open).seeing(view).copies)
-                .seeing(view);
+        WipedNode last = new WipedNode(node, at, false, open, doubtful).seeing(view);
+        return new WipedNode(node, at, true, last.copies, last.doubtful).seeing(view);
     }
 
     /**
@@ -173,13 +196,79 @@ public record WipedNode(String node, long at, boolean back, List<Lost> copies) {
      * @param view as the storage systems tell it
      */
     public WipedNode seeing(ClusterView view) {
+        WipedNode open = unvouched(view);
         return new WipedNode(
                 node,
                 at,
                 back,
-                isVouchedFor(view)
-                        ? List.of()
-                        : copies.stream().flatMap(lost -> seeing(view, lost)).distinct().toList());
+                open.copies.stream().flatMap(lost -> seeing(view, lost)).distinct().toList(),
+                open.doubtfulIn(view));
+    }
+
+    /** To vouch for this node says nothing about the copies on others. */
+    private WipedNode unvouched(ClusterView view) {
+        return isVouchedFor(view) ? new WipedNode(node, at, back, List.of(), doubtful) : this;
+    }
+
+    private WipedNode renamed(ClusterView view) {
+        RenamedVolumes names =
+                view.shared(
+                        RenamedVolumes.class, RenamedVolumes.class, () -> new RenamedVolumes(view));
+        return new WipedNode(
+                node,
+                at,
+                back,
+                copies.stream().flatMap(lost -> lost.renamed(names, node)).distinct().toList(),
+                doubtful.stream().flatMap(copy -> copy.renamed(names)).distinct().toList());
+    }
+
+    /**
+     * Returns the doubtful copies that are still there, and adds each copy that was filled after
+     * the wipe while its storage system trusts a wiped or a doubtful one. Only here are the clocks
+     * of the drain and of the storage system compared.
+     */
+    private List<DoubtfulCopy> doubtfulIn(ClusterView view) {
+        Set<DoubtfulCopy> all = new LinkedHashSet<>();
+        for (Lost lost : copies) {
+            List<Copy> listed = listedCopies(view, lost.volume);
+            if (listed.stream()
+                    .anyMatch(copy -> copy.past().filled() > 0 && isTrusted(lost, copy))) {
+                filledSince(
+                                lost.volume,
+                                listed.stream().filter(copy -> !isTrusted(lost, copy)).toList())
+                        .forEach(all::add);
+            }
+        }
+        for (DoubtfulCopy known : doubtful) {
+            if (known.isVouchedFor(view)) {
+                continue;
+            }
+            List<Copy> listed = listedCopies(view, known.volume());
+            if (known.mayExist(view)) {
+                all.add(known);
+            }
+            if (listed.stream().anyMatch(copy -> known.is(copy) && copy.mayServe())) {
+                filledSince(known.volume(), listed).forEach(all::add);
+            }
+        }
+        return all.stream()
+                .filter(copy -> !copy.isVouchedFor(view))
+                .sorted(
+                        Comparator.comparing(DoubtfulCopy::volume)
+                                .thenComparing(DoubtfulCopy::node))
+                .toList();
+    }
+
+    private Stream<DoubtfulCopy> filledSince(String volume, List<Copy> listed) {
+        return listed.stream()
+                .filter(copy -> copy.past().filled() > at)
+                .map(copy -> DoubtfulCopy.of(volume, copy));
+    }
+
+    private static List<Copy> listedCopies(ClusterView view, String volume) {
+        return VolumeRepair.of(view, view.volume(volume))
+                .map(its -> its.listed().copies())
+                .orElse(List.of());
     }
 
     /**
@@ -187,19 +276,21 @@ public record WipedNode(String node, long at, boolean back, List<Lost> copies) {
      * all of both.
      */
     public WipedNode withoutDeleted(ClusterView view) {
+        WipedNode now = renamed(view);
         return new WipedNode(
                 node,
                 at,
                 back,
-                copies.stream()
-                        .filter(lost ->
-                                Optional.ofNullable(view.volume(lost.volume))
-                                        .filter(volume ->
-                                                volume.copies() instanceof Listed
-                                                        || volume.isUnlisted()
-                                                        || view.claimOf(lost.volume) != null)
-                                        .isPresent())
-                        .toList());
+                now.copies.stream().filter(lost -> exists(view, lost.volume)).toList(),
+                now.doubtful.stream().filter(copy -> exists(view, copy.volume())).toList());
+    }
+
+    private static boolean exists(ClusterView view, String name) {
+        @Nullable VolumeState volume = view.volume(name);
+        return volume != null
+                && (volume.copies() instanceof Listed
+                        || volume.isUnlisted()
+                        || view.claimOf(name) != null);
     }
 
     private Stream<Lost> seeing(ClusterView view, Lost lost) {
@@ -234,10 +325,18 @@ public record WipedNode(String node, long at, boolean back, List<Lost> copies) {
     private boolean isLost(Lost lost, Copy copy) {
         boolean refilled =
                 copy.serves() && lost.filled != UNSEEN && copy.past().filled() != lost.filled;
-        return copy.node().equals(node)
-                && lost.is(copy)
-                && (copy.serves() || copy.state() == Copy.State.Unknown)
-                && !(back && refilled);
+        return copy.node().equals(node) && lost.is(copy) && copy.mayServe() && !(back && refilled);
+    }
+
+    /**
+     * Whether the storage system takes a wiped copy for a good one, or will once its disk is Ready.
+     */
+    private boolean isTrusted(Lost lost, Copy copy) {
+        return isLost(lost, copy)
+                || (copy.state() == Copy.State.DiskFailed
+                        && copy.node().equals(node)
+                        && lost.is(copy)
+                        && lost.mayReturnEmpty(copy));
     }
 
     private boolean isVouchedFor(ClusterView view) {
@@ -250,22 +349,35 @@ public record WipedNode(String node, long at, boolean back, List<Lost> copies) {
         return StorageRemedy.AwaitRebuild.vouching(node, at);
     }
 
-    /** What makes a view show these copies as lost. */
-    public static List<Change> corrections(ClusterView view, List<WipedNode> all) {
+    /** What makes a view show the wiped copies as lost, and the doubtful ones as unknown. */
+    public static List<Change.VolumePut> corrections(ClusterView view, List<WipedNode> all) {
         Map<String, VolumeState> corrected = new TreeMap<>();
-        for (WipedNode wiped : all) {
-            for (Lost lost : wiped.isVouchedFor(view) ? List.<Lost>of() : wiped.copies) {
+        List<WipedNode> open =
+                all.stream().map(wiped -> wiped.unvouched(view).renamed(view)).toList();
+        for (WipedNode wiped : open) {
+            for (Lost lost : wiped.copies) {
                 @Nullable VolumeState volume = view.volume(lost.volume);
                 if (volume != null
                         && on(view, volume, wiped.node)
-                                .anyMatch(copy -> wiped.isLost(lost, copy))) {
+                                .anyMatch(copy -> wiped.isTrusted(lost, copy))) {
                     corrected.put(
                             lost.volume,
                             wiped.without(lost, corrected.getOrDefault(lost.volume, volume)));
                 }
             }
         }
-        return corrected.values().stream().<Change>map(Change.VolumePut::new).toList();
+        for (WipedNode wiped : open) {
+            for (DoubtfulCopy copy : wiped.doubtfulIn(view)) {
+                @Nullable VolumeState volume = view.volume(copy.volume());
+                if (volume != null) {
+                    corrected.put(
+                            copy.volume(),
+                            copy.uncountedIn(
+                                    corrected.getOrDefault(copy.volume(), volume), wiped.at));
+                }
+            }
+        }
+        return corrected.values().stream().map(Change.VolumePut::new).toList();
     }
 
     /** A local volume stays with the node that is gone, though another has its name. */
@@ -275,12 +387,15 @@ public record WipedNode(String node, long at, boolean back, List<Lost> copies) {
                     listed.with(
                             listed.copies().stream()
                                     .map(copy ->
-                                            isLost(lost, copy)
+                                            isTrusted(lost, copy)
                                                     ? new Copy(
                                                             node,
                                                             Copy.State.DiskFailed,
                                                             0,
-                                                            new Copy.Past(lost.id, 0, at))
+                                                            new Copy.Past(
+                                                                    copy.past().id(),
+                                                                    copy.past().filled(),
+                                                                    at))
                                                     : copy)
                                     .toList()));
         }
@@ -291,6 +406,8 @@ public record WipedNode(String node, long at, boolean back, List<Lost> copies) {
                 volume.driver(),
                 Map.of(WellKnown.WIPED, node),
                 volume.stored(),
-                volume.access());
+                volume.access(),
+                volume.storageClass(),
+                volume.retention());
     }
 }

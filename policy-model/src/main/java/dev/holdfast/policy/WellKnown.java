@@ -124,6 +124,12 @@ public final class WellKnown {
      */
     public static final String COPIES_INTACT = "holdfast.dev/copies-intact";
 
+    /**
+     * Begins a value of {@link #COPIES_INTACT} that vouches for the node's copies which may have
+     * been filled from a wiped one. The time until which they were filled follows.
+     */
+    public static final String FILLED_UNTIL = "filled-until-";
+
     /** Its namespace. */
     public static final String DRAIN_LEASE_NAMESPACE = "kube-system";
 

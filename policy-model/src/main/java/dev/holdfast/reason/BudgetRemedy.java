@@ -76,6 +76,20 @@ public interface BudgetRemedy extends Remedy {
         }
     }
 
+    /** No operator lifts the budget of a pod on a dead node. The pod's deletion ends the wait. */
+    record FenceNode(String node) implements BudgetRemedy {
+        @Override
+        public String action() {
+            return "wait until Kubernetes deletes the pod, five minutes after the node failed by default. Only if the machine %s is switched off, fence it, which also detaches its volumes"
+                    .formatted(node);
+        }
+
+        @Override
+        public Optional<String> command() {
+            return Optional.of(Kubectl.fence(node));
+        }
+    }
+
     /** An operator opens a PodDisruptionBudget once its database has recovered. */
     record AwaitRecovery(String database) implements BudgetRemedy {
         @Override

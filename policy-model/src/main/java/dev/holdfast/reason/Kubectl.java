@@ -24,6 +24,16 @@ public final class Kubectl {
         return ShellCommand.of("kubectl", "uncordon", node);
     }
 
+    /** Declares a node dead. If the machine still runs, two pods may then write to one volume. */
+    public static String fence(String node) {
+        return ShellCommand.of(
+                "kubectl",
+                "taint",
+                "node",
+                node,
+                "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute");
+    }
+
     /** Deletes a pod, so that its owner makes a new one. No guard is asked. */
     public static String delete(String namespace, String pod) {
         return of(namespace, "delete", "pod", pod) + NO_WAIT;

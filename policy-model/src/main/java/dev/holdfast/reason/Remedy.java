@@ -471,6 +471,7 @@ public interface Remedy {
                     StorageRemedy.ChooseCopy _,
                     StorageRemedy.RestoreVolumes _,
                     StorageRemedy.DeleteLostCopy _,
+                    StorageRemedy.DeleteWipedCopies _,
                     StorageRemedy.SkipDelay _,
                     StorageRemedy.CheckVolumes _,
                     WaitForNodes _,

@@ -5,8 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** What to do about the copies of volumes. */
+/**
+ * What to do about the copies of volumes. A {@code subject} is a volume for people, such as {@code
+ * claim db/data}.
+ */
 public sealed interface StorageRemedy extends Remedy {
     /** Pods are Ready although their volumes seem unusable. */
     record CheckVolumes(List<String> pods) implements StorageRemedy {
@@ -44,13 +49,13 @@ public sealed interface StorageRemedy extends Remedy {
      * Only a drain knows that a copy is lost. The command is for a node whose disks were kept after
      * all.
      */
-    record AwaitRebuild(String claim, String node, long wiped, Optional<NoRebuild> obstacle)
+    record AwaitRebuild(String subject, String node, long wiped, Optional<NoRebuild> obstacle)
             implements StorageRemedy {
         @Override
         public String action() {
-            return "the copy of claim %s on %s counts as lost, because holdfast drain has replaced that node; %s. Only if you know that all copies on %s have their data, vouch for them"
+            return "the copy of %s on %s counts as lost, because holdfast drain has replaced that node; %s. Only if you know that all copies on %s have their data, vouch for them"
                     .formatted(
-                            claim,
+                            subject,
                             node,
                             obstacle.map(it -> it.cause() + ", so " + it.action())
                                     .orElse("wait until it is rebuilt"),
@@ -75,20 +80,29 @@ public sealed interface StorageRemedy extends Remedy {
     }
 
     /** A copy may be current, and its storage system cannot tell. */
-    record RepairStorage(String system, String node, String claim) implements StorageRemedy {
+    record RepairStorage(String system, String node, String subject) implements StorageRemedy {
         @Override
         public String action() {
-            return "%s does not say whether the copy of claim %s on %s is current; wait, or check its pods and disks on that node"
-                    .formatted(system, claim, node);
+            return "%s does not say whether the copy of %s on %s is current; wait, or check its pods and disks on that node"
+                    .formatted(system, subject, node);
         }
     }
 
     /** The copies of a volume may differ, and only a person can say which one counts. */
-    record ChooseCopy(String system, String node, String claim) implements StorageRemedy {
+    record ChooseCopy(String system, String node, String subject) implements StorageRemedy {
         @Override
         public String action() {
-            return "the copy of claim %s on %s may have writes that no other copy has; let %s bring the copies in sync, or delete the copy that you do not need there"
-                    .formatted(claim, node, system);
+            return "the copy of %s on %s may have writes that no other copy has; let %s bring the copies in sync, or delete the copy that you do not need there"
+                    .formatted(subject, node, system);
+        }
+    }
+
+    /** Copies of a volume are on nodes that are being deleted, so they prove nothing. */
+    record CopyToLastingNode(String subject, List<String> removed) implements StorageRemedy {
+        @Override
+        public String action() {
+            return "the copy of %s on %s does not count, because that node is being removed or is out of service; give the volume a copy on a node that stays"
+                    .formatted(subject, Remedy.names(removed));
         }
     }
 
@@ -112,7 +126,7 @@ public sealed interface StorageRemedy extends Remedy {
      *
      * @param setting how to have it rebuilt all the same, as a clause
      */
-    record RebuildDetached(String system, String setting) implements NoRebuild {
+    record RebuildDetached(String system, String setting, boolean hasClaim) implements NoRebuild {
         @Override
         public String cause() {
             return system + " rebuilds no detached volume";
@@ -120,14 +134,16 @@ public sealed interface StorageRemedy extends Remedy {
 
         @Override
         public String action() {
-            return "start a pod with the claim, or " + setting;
+            return (hasClaim ? "start a pod with the claim" : "attach the volume in " + system)
+                    + ", or "
+                    + setting;
         }
     }
 
     /**
      * The storage system counts the copy of a detached volume as good although its disk is lost.
      */
-    record DeleteLostCopy(String system, String node, String claim) implements NoRebuild {
+    record DeleteLostCopy(String system, String node, String subject) implements NoRebuild {
         @Override
         public String cause() {
             return "%s still counts the copy on %s".formatted(system, node);
@@ -135,8 +151,74 @@ public sealed interface StorageRemedy extends Remedy {
 
         @Override
         public String action() {
-            return "delete the replica of claim %s on %s in %s, which then rebuilds it"
-                    .formatted(claim, node, system);
+            return "delete the replica of %s on %s in %s, which then rebuilds it"
+                    .formatted(subject, node, system);
+        }
+    }
+
+    /**
+     * The storage system takes copies for good ones although they may be empty. The wiped copies go
+     * last, because they are what tells that the newer ones are in doubt.
+     *
+     * @param wiped the nodes whose copies a drain has wiped
+     * @param newer the nodes whose copies were filled since then, or are being filled
+     * @param hasOlder whether a copy from before the wipe is on a host that runs and stays
+     * @param vouch for a volume without an older copy, the command that lets a newer one count
+     */
+    record DeleteWipedCopies(
+            String system,
+            String subject,
+            List<String> wiped,
+            List<String> newer,
+            boolean hasOlder,
+            Optional<String> vouch)
+            implements NoRebuild {
+        @Override
+        public String cause() {
+            if (wiped.isEmpty()) {
+                return "%s may have filled the copy on %s from a wiped one"
+                        .formatted(system, Remedy.names(newer));
+            }
+            return "%s still counts the wiped copy on %s".formatted(system, Remedy.names(wiped))
+                    + (newer.isEmpty()
+                            ? ""
+                            : ", and may have filled the copy on %s from it"
+                                    .formatted(Remedy.names(newer)));
+        }
+
+        @Override
+        public String action() {
+            if (!hasOlder) {
+                return "delete no replica of %s, which may be empty. Bring back a node with a copy from before the wipe, or restore the volume from a backup"
+                                .formatted(subject)
+                        + (vouch.isPresent()
+                                ? ". Only if you have checked that the newer copies have all data, vouch for them"
+                                : "");
+            }
+            return "delete the replica of %s on %s in %s, before the volume is attached again"
+                    .formatted(
+                            subject,
+                            Stream.of(newer, wiped)
+                                    .filter(nodes -> !nodes.isEmpty())
+                                    .map(nodes -> String.join(" and ", nodes))
+                                    .collect(Collectors.joining(" first, and then on ")),
+                            system);
+        }
+
+        @Override
+        public Optional<String> command() {
+            return vouch;
+        }
+
+        /** Returns the command for the copies on a node that were filled until some time. */
+        public static String vouching(String node, long filled) {
+            return ShellCommand.of(
+                    "kubectl",
+                    "label",
+                    "--overwrite",
+                    "node",
+                    node,
+                    WellKnown.COPIES_INTACT + "=" + WellKnown.FILLED_UNTIL + filled);
         }
     }
 
@@ -145,7 +227,7 @@ public sealed interface StorageRemedy extends Remedy {
      *
      * @param setting how to shorten the wait, as a clause
      */
-    record SkipDelay(String system, String node, String claim, String setting)
+    record SkipDelay(String system, String node, String subject, String setting)
             implements NoRebuild {
         @Override
         public String cause() {
@@ -154,8 +236,8 @@ public sealed interface StorageRemedy extends Remedy {
 
         @Override
         public String action() {
-            return "wait, delete the replica of claim %s on %s in %s, or %s"
-                    .formatted(claim, node, system, setting);
+            return "wait, delete the replica of %s on %s in %s, or %s"
+                    .formatted(subject, node, system, setting);
         }
     }
 

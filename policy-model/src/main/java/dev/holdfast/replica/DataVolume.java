@@ -82,25 +82,25 @@ public record DataVolume(
         return bound(view, mount, claim, volume);
     }
 
-    /**
-     * A volume of the view with the copies that its nodes or an annotation tell, if it has a claim.
-     */
+    /** Returns a volume of the view with the copies that its nodes or an annotation tell. */
     public static VolumeState placed(ClusterView view, VolumeState volume) {
-        @Nullable String key =
-                volume.copies() instanceof Listed ? null : view.claimOf(volume.name());
-        int slash = key == null ? -1 : key.indexOf('/');
-        @Nullable ClaimState claim =
-                key == null ? null : view.claim(key.substring(0, slash), key.substring(slash + 1));
-        return claim == null
-                ? volume
-                : Objects.requireNonNull(
-                        bound(view, new PodState.Mount("", claim.name()), claim, volume).volume);
+        if (volume.copies() instanceof Listed) {
+            return volume;
+        }
+        @Nullable ClaimState claim = view.boundClaim(volume.name());
+        PodState.Mount mount = new PodState.Mount("", claim == null ? "" : claim.name());
+        return Objects.requireNonNull(bound(view, mount, claim, volume).volume);
     }
 
     private static DataVolume bound(
-            ClusterView view, PodState.Mount mount, ClaimState claim, VolumeState volume) {
+            ClusterView view,
+            PodState.Mount mount,
+            @Nullable ClaimState claim,
+            VolumeState volume) {
         @Nullable String keeper =
-                view.facts(claim.namespace()).needs().keepers().get(volume.name());
+                claim == null
+                        ? null
+                        : view.facts(claim.namespace()).needs().keepers().get(volume.name());
         if (keeper != null && !(volume.copies() instanceof Listed)) {
             VolumeState kept = volume.withCopies(new VolumeState.Copies.Elsewhere(keeper));
             return new DataVolume(mount, claim, kept, volume.affinity(), null);
@@ -163,7 +163,7 @@ public record DataVolume(
         return volume.copies() instanceof Listed listed
                 ? listed.withData().anyMatch(nodes)
                         && !isEmpty(view, volume)
-                        && !listed.isProvenWithout(view, nodes)
+                        && listed.proofWithout(view, nodes).isEmpty()
                 : nodesWithDisk(view, volume).stream().map(NodeState::name).anyMatch(nodes);
     }
 

@@ -9,6 +9,7 @@ import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copies;
 import dev.holdfast.view.VolumeState.Copy;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,12 +25,18 @@ import org.jspecify.annotations.Nullable;
 public record StoredAnnotation(String kind, String name, String value, boolean lacksNode) {
     private static final String NODE = "node/";
 
-    /** The volume's own, else that of its class. Null for a claim with neither volume nor class. */
+    /**
+     * The volume's own, else that of its class. Null where there is neither a volume nor a class.
+     */
     static @Nullable StoredAnnotation of(
-            ClusterView view, ClaimState claim, @Nullable VolumeState volume) {
+            ClusterView view, @Nullable ClaimState claim, @Nullable VolumeState volume) {
         // A claim binds only to a volume of its own class.
         @Nullable StorageClassState made =
-                claim.storageClass().map(view::storageClass).orElse(null);
+                (claim == null
+                                ? Optional.ofNullable(volume).map(VolumeState::storageClass)
+                                : claim.storageClass())
+                        .map(view::storageClass)
+                        .orElse(null);
         if (volume != null && (made == null || !volume.stored().isEmpty())) {
             return of(view, "PersistentVolume", volume.name(), volume.stored());
         }

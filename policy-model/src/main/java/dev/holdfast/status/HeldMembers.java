@@ -3,7 +3,7 @@ package dev.holdfast.status;
 import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.quorum.ReplicaGroup.Question;
-import dev.holdfast.reason.ShellCommand;
+import dev.holdfast.reason.Kubectl;
 import dev.holdfast.replica.GroupBounds;
 import dev.holdfast.replica.GroupBuilder;
 import dev.holdfast.replica.ReportedGroup;
@@ -67,18 +67,8 @@ public record HeldMembers(List<OfNode> nodes, Map<String, List<Operation>> regai
 
         /** What to type to fence it. */
         public String command() {
-            return fence(node);
+            return Kubectl.fence(node);
         }
-    }
-
-    /** The command that declares a node dead. */
-    public static String fence(String node) {
-        return ShellCommand.of(
-                "kubectl",
-                "taint",
-                "node",
-                node,
-                NodeState.Taint.OUT_OF_SERVICE + "=nodeshutdown:NoExecute");
     }
 
     /** The members of these policies that are held up now. */

@@ -399,6 +399,11 @@ public final class ClusterView {
         return Optional.ofNullable(policy(key.substring(0, slash), key.substring(slash + 1)));
     }
 
+    /** Returns the claim that is bound to a volume, or null. */
+    public @Nullable ClaimState boundClaim(String volume) {
+        return parts.claimByVolume.get(volume);
+    }
+
     /** The key ({@code namespace/name}) of the claim bound to a volume, or null. */
     public @Nullable String claimOf(String volume) {
         @Nullable ClaimState claim = parts.claimByVolume.get(volume);

@@ -18,6 +18,8 @@ import java.util.Set;
  *     and the drivers of its volumes
  * @param drained the members that {@code holdfast drain} took from it
  * @param missing the CSI drivers that other nodes have, and this one has not
+ * @param withoutCopies the drivers whose storage systems have disks on other nodes, and none here
+ * @param terminating it has a deletion timestamp
  */
 public record NodeState(
         String name,
@@ -29,7 +31,9 @@ public record NodeState(
         Map<String, Long> allocatable,
         List<String> storageDown,
         Drained drained,
-        MissingDrivers missing) {
+        MissingDrivers missing,
+        List<String> withoutCopies,
+        boolean terminating) {
     /** Since when a node is not Ready whose loss is supposed: longer than anybody waits. */
     private static final long LONG_AGO = 1;
 
@@ -53,7 +57,9 @@ public record NodeState(
                 allocatable,
                 storageDown,
                 Drained.NOBODY,
-                MissingDrivers.NONE);
+                MissingDrivers.NONE,
+                List.of(),
+                false);
     }
 
     public NodeState {
@@ -61,6 +67,7 @@ public record NodeState(
         taints = List.copyOf(taints);
         allocatable = Map.copyOf(allocatable);
         storageDown = List.copyOf(storageDown);
+        withoutCopies = List.copyOf(withoutCopies);
     }
 
     /** A node that is Ready and schedulable, without taints. */
@@ -84,7 +91,9 @@ public record NodeState(
                 allocatable,
                 storageDown,
                 drained,
-                missing);
+                missing,
+                withoutCopies,
+                terminating);
     }
 
     /** This node in a question about its loss. */
@@ -117,7 +126,26 @@ public record NodeState(
                 allocatable,
                 storageDown,
                 drained,
-                missing);
+                missing,
+                withoutCopies,
+                terminating);
+    }
+
+    /** Returns this node, on which the storage systems of these drivers have no disk. */
+    public NodeState withoutDisksOf(List<String> drivers) {
+        return new NodeState(
+                name,
+                labels,
+                ready,
+                notReadySince,
+                schedulable,
+                taints,
+                allocatable,
+                storageDown,
+                drained,
+                missing,
+                drivers,
+                terminating);
     }
 
     /** This node, without these storage systems. */
@@ -132,7 +160,9 @@ public record NodeState(
                 allocatable,
                 down,
                 drained,
-                missing);
+                missing,
+                withoutCopies,
+                terminating);
     }
 
     /** This node without some CSI drivers. */
@@ -147,7 +177,9 @@ public record NodeState(
                 allocatable,
                 storageDown,
                 drained,
-                drivers);
+                drivers,
+                withoutCopies,
+                terminating);
     }
 
     /** This node with another mark of a drain. */
@@ -162,7 +194,9 @@ public record NodeState(
                 allocatable,
                 storageDown,
                 mark,
-                missing);
+                missing,
+                withoutCopies,
+                terminating);
     }
 
     /**
@@ -184,6 +218,16 @@ public record NodeState(
     /** Whether an autoscaler is about to delete it. */
     public boolean isChosenByAutoscaler() {
         return taints.stream().anyMatch(taint -> Taint.CHOSEN.contains(taint.key()));
+    }
+
+    /** Whether the node is being deleted, was declared dead, or was chosen by an autoscaler. */
+    public boolean isBeingRemoved() {
+        return terminating || isOutOfService() || isChosenByAutoscaler();
+    }
+
+    /** Whether a volume whose copies are unknown may have one here. */
+    public boolean mayHaveCopyOf(VolumeState volume) {
+        return !withoutCopies.contains(volume.driver());
     }
 
     /**

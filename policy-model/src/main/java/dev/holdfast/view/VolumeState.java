@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What rules read of a PersistentVolume and of what its storage system says about its copies.
+ * What rules read of a PersistentVolume and of what its storage system says about its copies. A
+ * volume that only its storage system knows is one, too: see {@link #withoutPersistentVolume}.
  *
  * @param affinity where it can be attached; empty: anywhere
  * @param copies where its data lies
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     clusterID}, {@code pool}, {@code dataPool} and {@code fsName}. A local volume that a drain
  *     has wiped has its node as {@code holdfast.dev/wiped}
  * @param stored its annotation {@code holdfast.dev/stored}, or empty
+ * @param storageClass the name of its StorageClass, or empty
  */
 public record VolumeState(
         String name,
@@ -28,7 +30,14 @@ public record VolumeState(
         String driver,
         Map<String, String> attributes,
         String stored,
-        AccessModes access) {
+        AccessModes access,
+        String storageClass,
+        VolumeRetention retention) {
+    /** Stands between the storage system's name for a volume and the name of that system. */
+    private static final String OF_SYSTEM = " of ";
+
+    private static final String UNREAD = "*";
+
     /**
      * Begins the name of a planned volume, which then reads well after "volume". No real name has a
      * space.
@@ -56,6 +65,18 @@ public record VolumeState(
 
     public VolumeState {
         attributes = Map.copyOf(attributes);
+    }
+
+    /** Creates a volume without a StorageClass, whose data is wanted. */
+    public VolumeState(
+            String name,
+            NodeAffinity affinity,
+            Copies copies,
+            String driver,
+            Map<String, String> attributes,
+            String stored,
+            AccessModes access) {
+        this(name, affinity, copies, driver, attributes, stored, access, "", VolumeRetention.KEPT);
     }
 
     /** Without attributes, annotation and access modes. */
@@ -88,6 +109,42 @@ public record VolumeState(
                 claim.access());
     }
 
+    /**
+     * Returns the name in a view of a volume that has no PersistentVolume, such as {@code pvc-1 of
+     * longhorn}. No claim can be bound to that name.
+     */
+    public static String withoutPersistentVolume(String nameInStorage, String system) {
+        return nameInStorage + OF_SYSTEM + system;
+    }
+
+    /**
+     * Returns a stand-in for the volumes of a storage system that has no PersistentVolume and
+     * cannot be read. It may keep volumes that Kubernetes does not know.
+     */
+    public static VolumeState unread(String system, String driver, String cause) {
+        return new VolumeState(
+                withoutPersistentVolume(UNREAD, system),
+                NodeAffinity.ANYWHERE,
+                new Copies.Unknown(cause),
+                driver);
+    }
+
+    /** Whether it was made by {@link #unread}. */
+    public boolean standsForUnreadVolumes() {
+        return name.startsWith(UNREAD + OF_SYSTEM);
+    }
+
+    /** Returns a volume's name without what {@link #withoutPersistentVolume} has added. */
+    public static String plainName(String name) {
+        int end = name.lastIndexOf(OF_SYSTEM);
+        return end < 0 ? name : name.substring(0, end);
+    }
+
+    /** Whether Kubernetes knows the volume, and not only its storage system. */
+    public boolean hasPersistentVolume() {
+        return !name.contains(OF_SYSTEM);
+    }
+
     /** Whether it exists only in a plan. */
     public boolean isPlanned() {
         return name.startsWith(PLANNED);
@@ -106,7 +163,16 @@ public record VolumeState(
 
     /** The same volume with other copies. */
     public VolumeState withCopies(Copies others) {
-        return new VolumeState(name, affinity, others, driver, attributes, stored, access);
+        return new VolumeState(
+                name,
+                affinity,
+                others,
+                driver,
+                attributes,
+                stored,
+                access,
+                storageClass,
+                retention);
     }
 
     /** Where the copies of a volume lie. */
@@ -207,14 +273,28 @@ public record VolumeState(
             }
 
             /**
-             * Whether the storage system states that a copy which stays has all the writes of the
-             * copies on some nodes. Only this allows to destroy those copies. A copy on a node that
-             * is not Ready is no proof, because the node may never come back.
+             * Returns a host whose copy has all the writes of the copies on some nodes, as the
+             * storage system states. Only this allows to destroy those copies. A copy on a node
+             * that is not Ready or is being removed is no proof, because it may be lost, too.
              */
-            public boolean isProvenWithout(ClusterView view, Predicate<String> destroyed) {
-                return !stale()
-                        && mayBeAhead().noneMatch(destroyed)
-                        && current().anyMatch(host -> !destroyed.test(host) && runs(view, host));
+            public Optional<String> proofWithout(ClusterView view, Predicate<String> destroyed) {
+                if (stale() || mayBeAhead().anyMatch(destroyed)) {
+                    return Optional.empty();
+                }
+                return current()
+                        .filter(host ->
+                                !destroyed.test(host)
+                                        && runs(view, host)
+                                        && !isBeingRemoved(view, host))
+                        .findFirst();
+            }
+
+            /**
+             * Whether the host of a copy is a node that {@linkplain NodeState#isBeingRemoved goes}.
+             */
+            public static boolean isBeingRemoved(ClusterView view, String host) {
+                @Nullable NodeState node = view.node(host);
+                return node != null && node.isBeingRemoved();
             }
 
             /** Returns the hosts whose copies may have writes that no other copy has. */
@@ -335,7 +415,9 @@ public record VolumeState(
          *
          * @param id a hash of what its storage system calls it
          * @param filled when its last rebuild ended
-         * @param wiped when a drain began the command by which it counts as lost
+         * @param wiped when a drain began the command because of which the copy does not count. The
+         *     copy's state is {@code DiskFailed} if the command wiped it, and {@code Unknown} if it
+         *     may have been filled from a wiped copy
          */
         public record Past(int id, long filled, long wiped) {
             public static final Past UNKNOWN = new Past(0, 0, 0);
@@ -376,6 +458,11 @@ public record VolumeState(
         /** Whether it has the newest data, and takes writes. */
         public boolean serves() {
             return state == State.Current || state == State.Moving;
+        }
+
+        /** Whether it serves, or its state is unknown. */
+        public boolean mayServe() {
+            return serves() || state == State.Unknown;
         }
 
         /** What a copy is good for. */

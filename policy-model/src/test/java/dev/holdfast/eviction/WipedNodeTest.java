@@ -10,6 +10,7 @@ import dev.holdfast.testkit.Answers;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copy;
 import java.time.Instant;
@@ -130,5 +131,102 @@ final class WipedNodeTest {
                         DataVolume.liesOnlyOn(
                                 cluster.view(), requireNonNull(data.volume()), "a1"::equals))
                 .isTrue();
+    }
+
+    private static Copy current(String node, int id, long filled) {
+        return new Copy(node, Copy.State.Current, 0, new Copy.Past(id, filled, 0));
+    }
+
+    private void put(String name, Copy... copies) {
+        cluster.put(
+                new Change.VolumePut(
+                        new VolumeState(
+                                name,
+                                NodeAffinity.ANYWHERE,
+                                new VolumeState.Copies.Listed(
+                                        List.of(copies), 3, Amount.Word.One, "storage"),
+                                "driver")));
+    }
+
+    /** The record of a1, wiped at the time 10. Its copy and that on b1 were filled before. */
+    private WipedNode wipedAtTen() {
+        put(VOLUME, current("a1", 1, 5), current("b1", 2, 9));
+        return WipedNode.of(cluster.view(), "a1", Instant.ofEpochSecond(10))
+                .returned(cluster.view());
+    }
+
+    private List<String> counted(WipedNode wiped, String volume) {
+        ClusterView view = cluster.view();
+        for (Change correction : WipedNode.corrections(view, List.of(wiped))) {
+            view = view.apply(correction);
+        }
+        return VolumeRepair.of(view, view.volume(volume)).orElseThrow().listed().current().toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Current, b1", "Unknown, b1", "DiskFailed, b1", "Stale, b1 c1"})
+    void aNewerCopyCountsOnlyIfTheWipedOneHadFailed(Copy.State wipedCopy, String nodes) {
+        WipedNode wiped = wipedAtTen();
+        put(VOLUME, current("a1", 1, 5).as(wipedCopy), current("b1", 2, 9), current("c1", 3, 20));
+
+        assertThat(counted(wiped, VOLUME)).containsExactly(nodes.split(" "));
+    }
+
+    @Test
+    void aDoubtThatADrainHasSeenOutlivesTheWipedCopyUntilTheNewerOneIsFilledAgain() {
+        WipedNode wiped = wipedAtTen();
+        put(VOLUME, current("a1", 1, 5), current("b1", 2, 9), current("c1", 3, 20));
+        wiped = wiped.seeing(cluster.view());
+
+        put(VOLUME, current("a1", 4, 30), current("b1", 2, 9), current("c1", 3, 20));
+        wiped = wiped.seeing(cluster.view());
+        assertThat(counted(wiped, VOLUME))
+                .as("a1 may have been filled from c1")
+                .containsExactly("b1");
+        assertThat(
+                        counted(
+                                WipedNode.of(cluster.view(), "a1", Instant.ofEpochSecond(40))
+                                        .after(wiped),
+                                VOLUME))
+                .as("after a second replacement")
+                .containsExactly("b1");
+
+        put(VOLUME, current("b1", 2, 9), current("c1", 3, 50));
+        assertThat(wiped.seeing(cluster.view()).hasNoCopies()).isTrue();
+    }
+
+    @Test
+    void aWipedCopyStaysLostWhenItsPersistentVolumeIsDeleted() {
+        WipedNode wiped = wipedAtTen();
+        String name = VolumeState.withoutPersistentVolume("another-name", "storage");
+        cluster.put(new Change.VolumeGone(VOLUME));
+        put(name, current("a1", 1, 5), current("b1", 2, 9));
+
+        assertThat(counted(wiped, name)).containsExactly("b1");
+        assertThat(counted(wiped.withoutDeleted(cluster.view()), name)).containsExactly("b1");
+    }
+
+    @Test
+    void aDoubtfulCopyNeedsItsOwnVouching() {
+        WipedNode wiped = wipedAtTen();
+        put(VOLUME, current("a1", 1, 5), current("b1", 2, 9), current("c1", 3, 20));
+        wiped = wiped.seeing(cluster.view());
+        put(VOLUME, current("b1", 2, 9), current("c1", 3, 20));
+
+        cluster.node("a1", Map.of(WellKnown.COPIES_INTACT, "10"));
+        cluster.node("c1", Map.of(WellKnown.COPIES_INTACT, "filled-until-19"));
+        assertThat(counted(wiped.seeing(cluster.view()), VOLUME)).containsExactly("b1");
+
+        cluster.node("c1", Map.of(WellKnown.COPIES_INTACT, "filled-until-20"));
+        assertThat(counted(wiped, VOLUME)).containsExactly("b1", "c1");
+    }
+
+    @Test
+    void aWipedCopyIsLostUnderASecondPersistentVolumeToo() {
+        WipedNode wiped = wipedAtTen();
+        put("second", current("a1", 1, 5), current("b1", 2, 9));
+
+        assertThat(counted(wiped, "second")).containsExactly("b1");
+        assertThat(counted(wiped, VOLUME)).containsExactly("b1");
     }
 }

@@ -12,8 +12,10 @@ import dev.holdfast.presets.dump.ReadSettings;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.generate.UnreadSettings;
 import dev.holdfast.presets.recognition.AutoscalerStatus;
+import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.Unread;
+import dev.holdfast.view.VolumeState;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
 import java.util.List;
@@ -71,10 +73,7 @@ record ClusterLister(
                 ListRequest.againIfExpired(() ->
                         ClusterListing.of(
                                 client, namespaces, profiles, servers, forDump, progress));
-        ClusterView view =
-                listing.refused().containsKey(ClusterListing.DRAIN_LEASE)
-                        ? listing.read().view().apply(WipedCopies.UNREAD)
-                        : listing.read().view();
+        ClusterView view = withUnread(listing);
         ResourceLister lister =
                 new ResourceLister(
                         (kind, namespace) ->
@@ -95,5 +94,16 @@ record ClusterLister(
                 lister.finish(),
                 lister.unread(),
                 new ClusterState.Judged(now, corrected, databases));
+    }
+
+    /** Only answers that destroy copies of volumes need what these changes mark as unread. */
+    private static ClusterView withUnread(ClusterListing listing) {
+        ClusterView view = listing.read().view();
+        for (VolumeState standIn : listing.unreadStorage()) {
+            view = view.apply(new Change.VolumePut(standIn));
+        }
+        return listing.refused().containsKey(ClusterListing.DRAIN_LEASE)
+                ? view.apply(WipedCopies.UNREAD)
+                : view;
     }
 }

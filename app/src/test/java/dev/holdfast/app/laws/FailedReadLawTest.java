@@ -119,6 +119,26 @@ final class FailedReadLawTest {
     }
 
     @Test
+    void aStorageSystemWithoutPersistentVolumesIsReadOrKeepsTheNodes() throws IOException {
+        Recorded cluster =
+                Recorded.all().stream()
+                        .filter(each -> each.name().equals("longhorn/volume-without-pv.yaml"))
+                        .findFirst()
+                        .orElseThrow();
+        try (FlakyApiServer server = new FlakyApiServer(cluster, folder)) {
+            assertThat(server.run("drain-check", "n4", "--replace").out()).contains("pvc-df03cc77");
+            assertThat(server.run("drain-check", "n1", "--replace").exitCode()).isZero();
+            server.fail("/apis/longhorn.io/v1beta2/replicas", 403, Integer.MAX_VALUE);
+
+            Run run = server.run("drain-check", "n4", "--replace");
+            assertThat(run.out().replaceAll("\\s+", " "))
+                    .contains("you may not list replicas.longhorn.io");
+            assertThat(run.exitCode()).isEqualTo(ExitCode.CANNOT_TELL);
+            assertThat(server.run("drain-check", "n4").exitCode()).isZero();
+        }
+    }
+
+    @Test
     void aFailedListIsNamedAndAForbiddenOneIsDoneWithout() throws IOException {
         Recorded cluster = yellow();
         ObjectNode resource = cluster.ofKind("Elasticsearch").getFirst();

@@ -33,7 +33,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/** When a storage system says less, a copy that must not be destroyed still must not. */
+/**
+ * When a storage system says less, or a claim or a PersistentVolume is gone, a copy that must not
+ * be destroyed still must not.
+ */
 final class ProofLawTest {
     private static final Path EXAMPLES = Path.of("../cluster-view/src/test/resources/objects");
 
@@ -115,14 +118,17 @@ final class ProofLawTest {
         ClusterView view = cluster.read().view();
         List<LastCopy> found = new ArrayList<>();
         view.forEachVolume(volume -> {
-            if (volume.copies() instanceof Listed listed && view.claimOf(volume.name()) != null) {
+            if (volume.copies() instanceof Listed listed) {
                 listed.withData()
                         .distinct()
                         .filter(node ->
                                 view.node(node) != null
                                         && DataVolume.liesOnlyOn(view, volume, node::equals)
                                         && !mayBeReplaced(cluster, node)
-                                        && seen.add(shape(listed, node)))
+                                        && seen.add(
+                                                List.of(
+                                                        shape(listed, node),
+                                                        view.claimOf(volume.name()) == null)))
                         .forEach(node ->
                                 found.add(
                                         new LastCopy(
@@ -181,6 +187,22 @@ final class ProofLawTest {
         }
 
         assertThat(proofs).as("what was deleted").isEmpty();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("some")
+    void noDeletedClaimOrPersistentVolumeTurnsTheRefusalIntoAYes(LastCopy last) {
+        Recorded cluster = last.cluster.copy();
+        // The workloads go first, as they must in Kubernetes.
+        cluster.objects()
+                .removeIf(object ->
+                        object.path("kind").asString().matches("StatefulSet|Deployment")
+                                || object.at("/spec/volumes").toString().contains("claimName"));
+        for (String kind : List.of("PersistentVolumeClaim", "PersistentVolume")) {
+            cluster.objects().removeAll(cluster.ofKind(kind));
+
+            assertThat(mayBeReplaced(cluster, last.node)).as("without any %s", kind).isFalse();
+        }
     }
 
     private static boolean allowsTheLoss(Recorded cluster, LastCopy last) {

@@ -18,6 +18,7 @@ import dev.holdfast.kube.ApiErrors;
 import dev.holdfast.kube.ApiResource;
 import dev.holdfast.kube.ListRequest;
 import dev.holdfast.view.ListedFact;
+import dev.holdfast.view.VolumeState;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -43,8 +44,14 @@ import tools.jackson.databind.json.JsonMapper;
  * @param read as from a dump
  * @param refused the resources that the API server did not let them list, and what it said
  * @param namespaces those that were read; one empty name for all
+ * @param unreadStorage the {@linkplain VolumeState#unread stand-ins} for storage systems that they
+ *     may not list
  */
-public record ClusterListing(Dump read, Map<String, String> refused, List<String> namespaces) {
+public record ClusterListing(
+        Dump read,
+        Map<String, String> refused,
+        List<String> namespaces,
+        List<VolumeState> unreadStorage) {
 
     /** Its key in {@link #refused}. */
     public static final String DRAIN_LEASE = "the copies that holdfast drain has wiped";
@@ -70,18 +77,20 @@ public record ClusterListing(Dump read, Map<String, String> refused, List<String
             Consumer<ApiResource> progress) {
         List<String> namespaces = new ArrayList<>(asked.isEmpty() ? List.of("") : asked);
         Map<String, String> refused = new TreeMap<>();
+        List<VolumeState> unreadStorage = new ArrayList<>();
         Dump read =
                 Dump.of(
                         sink ->
                                 new Reader(client, profiles, sink, refused, progress)
-                                        .all(namespaces),
+                                        .all(namespaces, unreadStorage::add),
                         new Dump.Options(
                                 profiles,
                                 Set.of(Dump.CONFIG_MAP),
                                 Dump.MAX_BYTES,
                                 copies,
                                 servers));
-        return new ClusterListing(read, Map.copyOf(refused), List.copyOf(namespaces));
+        return new ClusterListing(
+                read, Map.copyOf(refused), List.copyOf(namespaces), List.copyOf(unreadStorage));
     }
 
     /**
@@ -198,7 +207,7 @@ public record ClusterListing(Dump read, Map<String, String> refused, List<String
         private final Consumer<ApiResource> progress;
         private final Set<StorageProfile> used = new LinkedHashSet<>();
 
-        /** The storage systems that have a StorageClass. */
+        /** The storage systems that have a StorageClass or a CSIDriver. */
         private final Set<StorageProfile> offered = new LinkedHashSet<>();
 
         /** The namespaces of Ceph clusters, by the namespaces that have volumes there. */
@@ -219,7 +228,7 @@ public record ClusterListing(Dump read, Map<String, String> refused, List<String
         }
 
         /** Adds the further namespaces that it reads to these. */
-        void all(List<String> namespaces) {
+        void all(List<String> namespaces, Consumer<VolumeState> unreadStorage) {
             Kinds.EVERYWHERE.stream()
                     .filter(each -> !each.namespaced())
                     .forEach(each -> list(each, "", refused::put));
@@ -244,7 +253,8 @@ public record ClusterListing(Dump read, Map<String, String> refused, List<String
             drainLease(
                             client,
                             cause -> {
-                                if (used.stream().anyMatch(StorageProfile::replicates)) {
+                                if (Stream.concat(used.stream(), offered.stream())
+                                        .anyMatch(StorageProfile::replicates)) {
                                     refused.put(DRAIN_LEASE, cause);
                                 }
                             })
@@ -253,12 +263,26 @@ public record ClusterListing(Dump read, Map<String, String> refused, List<String
                     .flatMap(profile -> profile.resources().stream())
                     .distinct()
                     .forEach(resource -> list(resource, "", refused::put));
-            // A plan needs the nodes of a storage system before its first volume.
-            offered.stream()
-                    .filter(profile -> !used.contains(profile))
-                    .flatMap(profile -> profile.resources().stream())
-                    .distinct()
-                    .forEach(resource -> list(resource, "", (_, _) -> {}));
+            // A plan needs the nodes of a storage system before its first volume, and a volume may
+            // outlive the last PersistentVolume.
+            Set<ApiResource> listed = new HashSet<>();
+            used.forEach(profile -> listed.addAll(profile.resources()));
+            for (StorageProfile profile : offered) {
+                for (ApiResource resource : profile.resources()) {
+                    if (listed.add(resource)) {
+                        list(
+                                resource,
+                                "",
+                                (name, _) -> {
+                                    if (profile.copies().isPresent()
+                                            && isServed(client, resource)) {
+                                        unreadStorage.accept(
+                                                profile.unreadVolumes("you may not list " + name));
+                                    }
+                                });
+                    }
+                }
+            }
             // Without it the system's default counts.
             Stream.concat(used.stream(), offered.stream())
                     .distinct()
@@ -294,10 +318,9 @@ public record ClusterListing(Dump read, Map<String, String> refused, List<String
                                         storage(object);
                                         ceph(Field.root(object).at("spec"));
                                     } else if (object.get("provisioner") instanceof String driver) {
-                                        profiles.stream()
-                                                .filter(profile ->
-                                                        profile.drivers().contains(driver))
-                                                .forEach(offered::add);
+                                        offer(driver);
+                                    } else if (resource.equals(Kinds.CSI_DRIVER)) {
+                                        offer(ObjectId.of(object).name());
                                     }
                                     sink.accept(object, "the cluster", 0);
                                     progress.accept(resource);
@@ -306,6 +329,12 @@ public record ClusterListing(Dump read, Map<String, String> refused, List<String
                 requireForbidden(e);
                 forbidden.accept(Kinds.name(resource), ApiErrors.of(e));
             }
+        }
+
+        private void offer(String driver) {
+            profiles.stream()
+                    .filter(profile -> profile.drivers().contains(driver))
+                    .forEach(offered::add);
         }
 
         /** Rook names a Ceph cluster after its namespace. */

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -106,14 +107,14 @@ public final class CommandView implements AutoCloseable {
         }
         Instant oldest = oldest();
         follow(oldest);
-        List<StorageProfile> used = updater.call(ViewAssembly::usedProfiles);
-        used.stream()
+        List<StorageProfile> installed = updater.call(ViewAssembly::installedProfiles);
+        installed.stream()
                 .flatMap(profile ->
                         Stream.concat(profile.resources().stream(), profile.settings().stream()))
                 .forEach(resource -> updater.tell(new ViewEvent.Served(resource)));
         follow(oldest);
         if (askedAt.isBefore(oldest)
-                && used.stream().anyMatch(profile -> profile.rest().isPresent())) {
+                && installed.stream().anyMatch(profile -> profile.rest().isPresent())) {
             askedAt = Instant.now();
             answered = updater.call(assembly -> assembly.ask(options, answered));
         }
@@ -216,17 +217,19 @@ public final class CommandView implements AutoCloseable {
     }
 
     /**
-     * As {@link ClusterListing#refused}. Answers do without CSINodes, CSIDrivers and a storage
-     * system's settings.
+     * As {@link ClusterListing#refused}. Answers do without CSINodes, CSIDrivers, a storage
+     * system's settings, and the objects of a storage system that has no PersistentVolume.
      */
     public Map<String, String> refused() {
         Map<String, String> refused = new TreeMap<>();
+        Set<ApiResource> optional = new HashSet<>();
+        options.profiles().forEach(profile -> optional.addAll(profile.resources()));
+        updater.call(ViewAssembly::usedProfiles)
+                .forEach(profile -> profile.resources().forEach(optional::remove));
+        options.profiles().forEach(profile -> optional.addAll(profile.settings()));
+        optional.addAll(List.of(Kinds.CSI_NODE, Kinds.CSI_DRIVER));
         sources.forEach((resource, source) -> {
-            if (!resource.equals(Kinds.CSI_NODE)
-                    && !resource.equals(Kinds.CSI_DRIVER)
-                    && options.profiles().stream()
-                            .flatMap(profile -> profile.settings().stream())
-                            .noneMatch(resource::equals)) {
+            if (!optional.contains(resource)) {
                 source.refusal().ifPresent(cause -> refused.put(Kinds.name(resource), cause));
             }
         });

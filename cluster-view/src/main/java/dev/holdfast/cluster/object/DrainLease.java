@@ -1,5 +1,7 @@
 package dev.holdfast.cluster.object;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.holdfast.eviction.DoubtfulCopy;
 import dev.holdfast.eviction.WipedNode;
 import dev.holdfast.policy.WellKnown;
 import java.io.ByteArrayInputStream;
@@ -40,13 +42,25 @@ public final class DrainLease {
 
     private static final int MOST_BYTES = 32 << 20;
 
+    /** Leaves out an empty list, so that the usual record is written as in format 5. */
+    private interface WipedNodeFields {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        @SuppressWarnings("unused") // Jackson reads its annotation.
+        List<DoubtfulCopy> doubtful();
+    }
+
+    private static final class Writer {
+        static final JsonMapper MAPPER =
+                JsonMapper.builder().addMixIn(WipedNode.class, WipedNodeFields.class).build();
+    }
+
     private DrainLease() {}
 
     /** JSON, gzip and Base64. */
     public static String encode(List<?> records) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (OutputStream zipped = new GZIPOutputStream(bytes)) {
-            zipped.write(JsonMapper.shared().writeValueAsBytes(records));
+            zipped.write(Writer.MAPPER.writeValueAsBytes(records));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

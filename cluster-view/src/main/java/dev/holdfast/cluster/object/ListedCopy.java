@@ -12,6 +12,7 @@ import java.util.Set;
  * @param disk the id of its disk, or empty
  * @param client whether it has neither data nor a vote, and only switches the quorum on
  * @param onlyIfAlone whether its state holds only if the volume has no other copy
+ * @param deleted whether the storage system is deleting it
  * @param quorum how many copies the volume needs, where the storage system states that
  */
 public record ListedCopy(
@@ -19,6 +20,7 @@ public record ListedCopy(
         String disk,
         boolean client,
         boolean onlyIfAlone,
+        boolean deleted,
         Optional<Amount> quorum,
         Links links) {
     /**

@@ -35,7 +35,9 @@ final class NodeReader {
                         Map.copyOf(PodRequests.amounts(node.at("status").at("allocatable")))),
                 List.of(),
                 drained(node.at("metadata").at("annotations")),
-                NodeState.MissingDrivers.NONE);
+                NodeState.MissingDrivers.NONE,
+                List.of(),
+                node.at("metadata").at("deletionTimestamp").isPresent());
     }
 
     /** When its condition Ready last changed, in seconds since the epoch; 0 when unknown. */

@@ -39,7 +39,6 @@ Node.status addresses capacity daemonEndpoints features images nodeInfo
 Node.status runtimeHandlers volumesAttached volumesInUse
 Node.status.conditions message reason
 PersistentVolume.metadata finalizers managedFields
-PersistentVolume.spec persistentVolumeReclaimPolicy
 PersistentVolume.spec.claimRef apiVersion kind resourceVersion uid
 PersistentVolumeClaim.status accessModes capacity
 PersistentVolumeClaim.metadata finalizers managedFields

@@ -2,6 +2,7 @@ package dev.holdfast.cluster.object;
 
 import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.NodeAffinity;
+import dev.holdfast.view.VolumeRetention;
 import java.util.Map;
 
 /**
@@ -15,6 +16,7 @@ import java.util.Map;
  * @param attributes those of its CSI {@code volumeAttributes} that tell where Ceph keeps it, and
  *     {@link #NFS_EXPORT}
  * @param stored its annotation {@code holdfast.dev/stored}, or empty
+ * @param storageClass the name of its StorageClass, or empty
  */
 public record PersistentVolume(
         String name,
@@ -24,7 +26,24 @@ public record PersistentVolume(
         NodeAffinity affinity,
         Map<String, String> attributes,
         String stored,
-        AccessModes access) {
+        AccessModes access,
+        String storageClass,
+        VolumeRetention retention) {
     /** The attribute of a volume that LINSTOR serves over NFS, from the node where it is in use. */
     public static final String NFS_EXPORT = "linstor.csi.linbit.com/nfs-export";
+
+    /** Returns a volume of which only a driver and a handle are known. */
+    public static PersistentVolume of(String name, String driver, String handle) {
+        return new PersistentVolume(
+                name,
+                driver,
+                handle,
+                "",
+                NodeAffinity.ANYWHERE,
+                Map.of(),
+                "",
+                AccessModes.UNKNOWN,
+                "",
+                VolumeRetention.KEPT);
+    }
 }

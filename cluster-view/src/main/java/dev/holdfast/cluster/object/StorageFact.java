@@ -35,6 +35,8 @@ public sealed interface StorageFact {
      * @param opaque no node has a whole copy
      * @param elsewhere its data is outside the cluster
      * @param pinned it attaches only beside its copy, which cannot move
+     * @param unplaced if it has no copies, no disk has ever taken one
+     * @param deleted the storage system is deleting it
      * @param share the node of its file server, if it has one
      * @param attachedTo a node, or empty
      * @param habits those in which it differs from the settings
@@ -47,13 +49,19 @@ public sealed interface StorageFact {
             boolean opaque,
             boolean elsewhere,
             boolean pinned,
+            boolean unplaced,
+            boolean deleted,
             Optional<String> share,
             String attachedTo,
             Map<StorageHabit, Boolean> habits)
             implements StorageFact {}
 
-    /** The storage on one node, by the node name that the storage system uses. */
-    record NodeOf(String profile, String node, boolean down, Optional<Beat> beat)
+    /**
+     * The storage on one node, by the node name that the storage system uses.
+     *
+     * @param diskless the storage system says that it has no disk there
+     */
+    record NodeOf(String profile, String node, boolean down, boolean diskless, Optional<Beat> beat)
             implements StorageFact {}
 
     /**

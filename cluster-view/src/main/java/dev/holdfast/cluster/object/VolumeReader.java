@@ -2,6 +2,7 @@ package dev.holdfast.cluster.object;
 
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.AccessModes;
+import dev.holdfast.view.VolumeRetention;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,24 @@ final class VolumeReader {
                         ? cephPlace(spec.at("csi").at("volumeAttributes"))
                         : export(spec.at("csi").at("volumeAttributes")),
                 volume.at("metadata").at("annotations").at(WellKnown.STORED).text(),
-                AccessModes.of(spec.at("accessModes").textItems()));
+                AccessModes.of(spec.at("accessModes").textItems()),
+                SharedValues.of(spec.at("storageClassName").text()),
+                retention(volume));
+    }
+
+    private static VolumeRetention retention(Field volume) {
+        Field spec = volume.at("spec");
+        return switch (volume.at("status").at("phase").text()) {
+            case "Available" ->
+                    spec.at("claimRef").isPresent()
+                            ? VolumeRetention.KEPT
+                            : VolumeRetention.AVAILABLE;
+            case "Released" ->
+                    spec.at("persistentVolumeReclaimPolicy").text().equals("Delete")
+                            ? VolumeRetention.RELEASED_FOR_DELETION
+                            : VolumeRetention.KEPT;
+            default -> VolumeRetention.KEPT;
+        };
     }
 
     static Map<String, String> cephPlace(Field attributes) {

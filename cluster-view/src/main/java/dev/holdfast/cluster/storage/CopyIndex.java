@@ -4,6 +4,7 @@ import dev.holdfast.cluster.object.ListedCopy;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.PersistentVolume;
 import dev.holdfast.cluster.object.StorageFact;
+import dev.holdfast.view.VolumeRetention;
 import dev.holdfast.view.VolumeState.Copies;
 import dev.holdfast.view.VolumeState.Copy;
 import java.util.HashMap;
@@ -54,9 +55,19 @@ public final class CopyIndex {
         return !volumesByKey.isEmpty();
     }
 
-    /** The objects that speak of the copies of a volume, and of their disks. */
-    public List<ObjectId> objectsOf(PersistentVolume volume) {
-        var listed = copies.getOrDefault(keyOf(volume), new TreeMap<>());
+    /** Returns why the storage system cannot be read; empty if it can. */
+    public Optional<String> whyUnread() {
+        return trust instanceof Trust.Lost(String cause) ? Optional.of(cause) : Optional.empty();
+    }
+
+    /** Whether an object of the storage system speaks of the volume with a key. */
+    public boolean lists(String key) {
+        return copies.containsKey(key) || wanted.containsKey(key);
+    }
+
+    /** The objects that speak of the copies of the volume with a key, and of their disks. */
+    public List<ObjectId> objectsOf(String key) {
+        var listed = copies.getOrDefault(key, new TreeMap<>());
         return Stream.concat(
                         listed.keySet().stream(),
                         listed.values().stream()
@@ -74,7 +85,7 @@ public final class CopyIndex {
     /**
      * Enters what an object says now, in place of what it said before; nothing when it is gone.
      *
-     * @return the names of the volumes whose copies may have changed
+     * @return the keys of the volumes whose copies may have changed
      */
     public Set<String> put(ObjectId id, List<StorageFact> said) {
         // The object of a node changes all the time, and mostly says nothing new about its copies.
@@ -82,6 +93,7 @@ public final class CopyIndex {
             return Set.of();
         }
         boolean noDisks = disksByNode.isEmpty();
+        boolean noObjects = facts.isEmpty();
         Set<String> keys = new HashSet<>();
         for (StorageFact before : facts.getOrDefault(id, List.of())) {
             leave(id, before, keys);
@@ -94,7 +106,10 @@ public final class CopyIndex {
         } else {
             facts.put(id, List.copyOf(said));
         }
-        return volumes(noDisks == disksByNode.isEmpty() ? keys : volumesByKey.keySet());
+        if (noDisks != disksByNode.isEmpty() || noObjects != facts.isEmpty()) {
+            keys.addAll(allKeys());
+        }
+        return keys;
     }
 
     private void enter(ObjectId id, StorageFact fact, Set<String> keys) {
@@ -176,36 +191,46 @@ public final class CopyIndex {
     /**
      * Sets how far the storage system's objects can be trusted.
      *
-     * @return the names of the volumes whose copies may have changed
+     * @return the keys of the volumes whose copies may have changed
      */
     public Set<String> trust(Trust changed) {
         if (changed.equals(trust)) {
             return Set.of();
         }
         trust = changed;
-        return volumes(volumesByKey.keySet());
+        return allKeys();
     }
 
-    /** The volumes with a copy on a node, by the name that the storage system uses for it. */
-    public Set<String> volumesOn(String storageNode) {
-        return volumes(keysByNode.getOrDefault(storageNode, Set.of()));
+    private Set<String> allKeys() {
+        Set<String> keys = new HashSet<>(volumesByKey.keySet());
+        keys.addAll(copies.keySet());
+        keys.addAll(wanted.keySet());
+        return keys;
     }
 
-    private Set<String> volumes(Set<String> keys) {
-        Set<String> volumes = new HashSet<>();
-        for (String key : keys) {
-            volumes.addAll(volumesByKey.getOrDefault(key, Set.of()));
-            for (StorageFact.VolumeOf volume : wanted.getOrDefault(key, new TreeMap<>()).values()) {
-                if (!volume.alias().isEmpty()) {
-                    volumes.addAll(volumesByKey.getOrDefault(volume.alias(), Set.of()));
-                }
+    /**
+     * The keys of the volumes with a copy on a node, by the storage system's name for that node.
+     */
+    public Set<String> keysOn(String storageNode) {
+        return Set.copyOf(keysByNode.getOrDefault(storageNode, Set.of()));
+    }
+
+    /** The names of the PersistentVolumes that name a key, or its alias. */
+    public Set<String> persistentVolumes(String key) {
+        Set<String> names = new HashSet<>(volumesByKey.getOrDefault(key, Set.of()));
+        for (StorageFact.VolumeOf volume : wanted.getOrDefault(key, new TreeMap<>()).values()) {
+            if (!volume.alias().isEmpty() && !wanted.containsKey(volume.alias())) {
+                names.addAll(volumesByKey.getOrDefault(volume.alias(), Set.of()));
             }
         }
-        return volumes;
+        return names;
     }
 
-    /** The key of one volume comes before an equal alias of another. */
-    private String keyOf(PersistentVolume volume) {
+    /**
+     * Returns what the storage system calls a PersistentVolume. The key of one volume comes before
+     * an equal alias of another.
+     */
+    public String keyOf(PersistentVolume volume) {
         String key = profile.join().key(volume);
         return wanted.containsKey(key) ? key : keysByAlias.getOrDefault(key, key);
     }
@@ -215,21 +240,37 @@ public final class CopyIndex {
      *
      * @param nodeName from the name that the storage system uses for a node to the Node's
      */
-    public Copies copies(PersistentVolume volume, UnaryOperator<String> nodeName) {
-        if (profile.copies().isEmpty()) {
-            return AffinityCopies.of(volume);
+    public Copies copies(PersistentVolume volume, String key, UnaryOperator<String> nodeName) {
+        return profile.copies().isEmpty()
+                ? AffinityCopies.of(volume)
+                : reading(volume, key).copies(nodeName);
+    }
+
+    /** Returns whether a volume's data is wanted, with what the storage system adds to that. */
+    public VolumeRetention retention(PersistentVolume volume, String key) {
+        if (volume.retention() != VolumeRetention.KEPT
+                || profile.copies().isEmpty()
+                || !(trust instanceof Trust.Fresh)) {
+            return volume.retention();
         }
-        String key = keyOf(volume);
+        if (!lists(key)) {
+            return facts.isEmpty() ? VolumeRetention.KEPT : VolumeRetention.NOT_IN_STORAGE;
+        }
+        return reading(volume, key).isBeingDeleted()
+                ? VolumeRetention.BEING_DELETED
+                : VolumeRetention.KEPT;
+    }
+
+    private VolumeReading reading(PersistentVolume volume, String key) {
         return new VolumeReading(
-                        profile,
-                        trust,
-                        volume,
-                        Optional.ofNullable(copies.get(key))
-                                .map(found ->
-                                        found.values().stream().flatMap(List::stream).toList()),
-                        wanted.getOrDefault(key, new TreeMap<>()).values(),
-                        disksByNode)
-                .copies(nodeName);
+                profile,
+                trust,
+                volume,
+                key,
+                Optional.ofNullable(copies.get(key))
+                        .map(found -> found.values().stream().flatMap(List::stream).toList()),
+                wanted.getOrDefault(key, new TreeMap<>()).values(),
+                disksByNode);
     }
 
     private static void drop(Map<String, Set<String>> map, String key, String value) {

@@ -41,6 +41,8 @@ import java.util.stream.Collectors;
  * @param affinity the label by which the volume's node affinity names nodes with copies; by others
  *     it names those that reach them over the network. When absent, any label that can name a place
  * @param moving when one of these holds, a current copy is asked to move
+ * @param deleted when one of these holds for each copy of a volume, the storage system is deleting
+ *     that volume
  * @param clients when one of these holds, it has neither data nor a vote, and ends {@code
  *     usableOfTwo}
  * @param disk where a copy names its disk, of those in {@link NodeRules#disks}
@@ -67,6 +69,7 @@ public record CopyRules(
         Optional<Copy.State> unused,
         Optional<String> affinity,
         List<ProfileCondition> moving,
+        List<ProfileCondition> deleted,
         List<ProfileCondition> clients,
         Optional<ValuePath> disk,
         List<ValuePath> since,
@@ -82,6 +85,7 @@ public record CopyRules(
         only = List.copyOf(only);
         states = List.copyOf(states);
         moving = List.copyOf(moving);
+        deleted = List.copyOf(deleted);
         clients = List.copyOf(clients);
         since = List.copyOf(since);
     }
@@ -104,6 +108,7 @@ public record CopyRules(
                 unused,
                 affinity,
                 moving,
+                deleted,
                 clients,
                 disk,
                 since,
@@ -166,6 +171,7 @@ public record CopyRules(
                 disk.map(path -> path.text(item)).orElse(""),
                 ProfileCondition.any(clients, item),
                 rule.alone,
+                ProfileCondition.any(deleted, item),
                 quorum.flatMap(path -> UsableCopies.stated(path.text(item))),
                 peers.map(rules -> SharedValues.of(rules.linksOf(item)))
                         .orElse(ListedCopy.Links.NONE));

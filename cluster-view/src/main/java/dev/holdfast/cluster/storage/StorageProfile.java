@@ -8,6 +8,7 @@ import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.view.BudgetCondition;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StorageHabit;
+import dev.holdfast.view.VolumeState;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +70,9 @@ public record StorageProfile(
                                 v.pinned,
                                 v.share,
                                 v.attachedTo,
-                                v.alias));
+                                v.alias,
+                                v.unplaced,
+                                v.deleted));
         nodes = nodes.map(n -> n.from(own));
     }
 
@@ -165,6 +168,11 @@ public record StorageProfile(
                                 || rules.affinity().equals(Optional.of("none"))
                                 || volume.flatMap(Volume::wanted).isPresent())
                 .isPresent();
+    }
+
+    /** Returns the {@linkplain VolumeState#unread stand-in} for its volumes. */
+    public VolumeState unreadVolumes(String cause) {
+        return VolumeState.unread(name, drivers.getFirst(), name + ": " + cause);
     }
 
     /** Whether it speaks for this volume. */
@@ -279,6 +287,8 @@ public record StorageProfile(
      * @param pinned when one of these holds it attaches only beside its copy, which cannot move
      * @param attachedTo where it names the node that it is attached to
      * @param alias where it has a second key, by which a PersistentVolume may name it
+     * @param unplaced tells that a volume without copies never had any
+     * @param deleted when one of these holds, the storage system is deleting it
      */
     public record Volume(
             @Schema.Required ApiResource resource,
@@ -289,8 +299,12 @@ public record StorageProfile(
             List<ProfileCondition> pinned,
             Optional<Share> share,
             Optional<ValuePath> attachedTo,
-            Optional<ValuePath> alias) {
+            Optional<ValuePath> alias,
+            Optional<Unplaced> unplaced,
+            List<ProfileCondition> deleted) {
         public Volume {
+
+            deleted = List.copyOf(deleted);
             opaque = List.copyOf(opaque);
             elsewhere = List.copyOf(elsewhere);
             pinned = List.copyOf(pinned);
@@ -299,6 +313,19 @@ public record StorageProfile(
         /** Returns the second key of a volume's object, or an empty text. */
         public String aliasOf(Map<?, ?> object) {
             return alias.map(path -> path.text(object)).orElse("");
+        }
+    }
+
+    /** No disk has ever taken a copy if all of {@code when} hold, and none of {@code except}. */
+    public record Unplaced(
+            @Schema.Required List<ProfileCondition> when, List<ProfileCondition> except) {
+        public Unplaced {
+            when = List.copyOf(when);
+            except = List.copyOf(except);
+        }
+
+        boolean holdsFor(Object volume) {
+            return ProfileCondition.all(when, volume) && !ProfileCondition.any(except, volume);
         }
     }
 

@@ -178,6 +178,8 @@ public final class StorageReader implements CustomReader {
                 opaque,
                 ProfileCondition.any(volume.elsewhere(), object),
                 ProfileCondition.any(volume.pinned(), object),
+                volume.unplaced().filter(rule -> rule.holdsFor(object)).isPresent(),
+                ProfileCondition.any(volume.deleted(), object),
                 volume.share().flatMap(share -> share.nodeOf(object)),
                 volume.attachedTo().map(path -> path.text(object)).orElse(""),
                 Map.copyOf(habits));
@@ -201,7 +203,9 @@ public final class StorageReader implements CustomReader {
         boolean down = ProfileCondition.any(nodes.down(), object);
         Optional<StorageFact.Beat> beat =
                 nodes.heartbeat().map(h -> new StorageFact.Beat(h.path().text(object), h.within()));
+        boolean diskless =
+                nodes.disks().flatMap(rules -> rules.of(object)).filter(Map::isEmpty).isPresent();
         return new StorageFact.NodeOf(
-                profile, NodeRules.asNodeName(nodes.node().text(object)), down, beat);
+                profile, NodeRules.asNodeName(nodes.node().text(object)), down, diskless, beat);
     }
 }

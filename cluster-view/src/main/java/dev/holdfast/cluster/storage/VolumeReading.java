@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the objects of a storage system together say about one volume.
  *
+ * @param key what the storage system calls the volume
  * @param found absent if no object of copies names the volume
  * @param said by the objects that stand for the volume
  * @param disks by node and id, the best state that a copy on a disk can have
@@ -28,6 +29,7 @@ record VolumeReading(
         StorageProfile profile,
         Trust trust,
         PersistentVolume volume,
+        String key,
         Optional<List<ListedCopy>> found,
         Collection<VolumeOf> said,
         Map<String, Map<String, Copy.State>> disks) {
@@ -41,7 +43,7 @@ record VolumeReading(
         if (said.stream().anyMatch(VolumeOf::opaque)) {
             return new Copies.Unknown(
                     "%s keeps no whole copy of volume %s on any node"
-                            .formatted(profile.name(), profile.join().key(volume)));
+                            .formatted(profile.name(), key));
         }
         List<ListedCopy> all = found.orElse(List.of());
         boolean unused = rules().areUnused(all);
@@ -87,6 +89,14 @@ record VolumeReading(
                         ? profile.name() + Copies.Listed.STALE
                         : profile.name(),
                 traits(unused, nodeName));
+    }
+
+    /** Whether the storage system is deleting the volume, or every copy with its data. */
+    boolean isBeingDeleted() {
+        List<ListedCopy> withData =
+                found.orElse(List.of()).stream().filter(one -> one.copy().hasData()).toList();
+        return said.stream().anyMatch(VolumeOf::deleted)
+                || (!withData.isEmpty() && withData.stream().allMatch(ListedCopy::deleted));
     }
 
     private CopyRules rules() {
@@ -170,6 +180,14 @@ record VolumeReading(
     private Copies withoutCopies(boolean unused) {
         if (said.stream().anyMatch(VolumeOf::elsewhere)) {
             return new Copies.Elsewhere("a server outside the cluster, says " + profile.name());
+        }
+        if (found.isEmpty()
+                && trust instanceof Trust.Fresh
+                && said.stream().anyMatch(VolumeOf::unplaced)) {
+            return new Copies.Unknown(
+                    "it holds no data, because " + profile.name() + " has found no disk for it",
+                    true,
+                    true);
         }
         if (unused && trust instanceof Trust.Fresh) {
             return new Copies.Unknown(

@@ -13,4 +13,5 @@ copies:
     when: [{path: status.status, in: [Success]}]
   - state: Stale
     when: [{path: status.status, in: [Failed]}]
+  deleted: [{path: metadata.deletionTimestamp, is: NotEmpty}]
   usable: One

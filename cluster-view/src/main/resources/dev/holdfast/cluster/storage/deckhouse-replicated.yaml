@@ -30,3 +30,4 @@ volume:
   resource: {group: storage.deckhouse.io, version: v1alpha1, plural: replicatedvolumes, kind: ReplicatedVolume, namespaced: false}
   key: metadata.name
   wanted: status.effectiveLayout.totalVoters
+  deleted: [{path: metadata.deletionTimestamp, is: NotEmpty}]

@@ -13,4 +13,5 @@ copies:
     when: [{path: "status.conditions[type=Lost].status", in: ["True"]}]
   - state: Current
     when: [{path: status.status, in: [Ready]}]
+  deleted: [{path: metadata.deletionTimestamp, is: NotEmpty}]
   usable: One

@@ -44,6 +44,7 @@ volume:
   resource: {group: hwameistor.io, version: v1alpha1, plural: localvolumes, kind: LocalVolume, namespaced: false}
   key: metadata.name
   wanted: spec.replicaNumber
+  deleted: [{path: spec.delete, in: ["true"]}]
 nodes:
   resource: {group: hwameistor.io, version: v1alpha1, plural: localstoragenodes, kind: LocalStorageNode, namespaced: false}
   node: metadata.name

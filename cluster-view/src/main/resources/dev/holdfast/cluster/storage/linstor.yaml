@@ -90,6 +90,7 @@ copies:
   moving:
   - {path: "@object.flags", has: [EVACUATE]}
   - {path: "@node.flags", has: [EVACUATE]}
+  deleted: [{path: "@object.flags", has: [DELETE, DRBD_DELETE]}]
   # Since 1.34. Such a peer has no vote, and still switches the quorum on (isQuorumFeasible).
   clients: [{path: "@object.layer_object.drbd.flags", has: [CLIENT]}]
   # After a split brain, both sides are UpToDate.

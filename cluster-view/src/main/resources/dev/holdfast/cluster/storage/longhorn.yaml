@@ -47,6 +47,14 @@ volume:
     except: [{path: spec.migratable, in: ["true"]}]
     node: status.currentNodeID
   attachedTo: status.currentNodeID
+  # Longhorn makes no Replica that no disk would take (replenishReplicas). A degraded volume is not Scheduled either, but it was attached.
+  unplaced:
+    when: [{path: "status.conditions[type=Scheduled].status", in: ["False"]}]
+    except:
+    - {path: status.currentNodeID, is: NotEmpty}
+    - {path: status.lastDegradedAt, is: NotEmpty}
+    - {path: status.actualSize, notIn: ["0"]}
+  deleted: [{path: metadata.deletionTimestamp, is: NotEmpty}]
 nodes:
   resource: {group: longhorn.io, version: v1beta2, plural: nodes, kind: Node, namespaced: true}
   node: metadata.name

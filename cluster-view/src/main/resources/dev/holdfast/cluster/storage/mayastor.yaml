@@ -64,6 +64,7 @@ volume:
   request: volumes
   key: spec.uuid
   wanted: spec.num_replicas
+  deleted: [{path: spec.status, in: [Deleting, Deleted]}]
 nodes:
   request: nodes
   node: id

@@ -14,4 +14,5 @@ copies:
     when: [{path: status.state, in: [Ready]}]
   - state: Stale
     when: [{path: status.state, in: [Failed]}]
+  deleted: [{path: metadata.deletionTimestamp, is: NotEmpty}]
   usable: One

@@ -17,4 +17,5 @@ copies:
     when:
     - {path: status.volumeID, is: NotEmpty}
     - {path: status.code, in: ["0"]}
+  deleted: [{path: metadata.deletionTimestamp, is: NotEmpty}]
   usable: One

@@ -11,6 +11,7 @@ import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.NodeAffinity;
+import dev.holdfast.view.VolumeRetention;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copies;
 import java.time.Duration;
@@ -42,7 +43,9 @@ final class Recorder implements RestSource.Listener {
                                     new NodeAffinity(List.of()),
                                     Map.of(),
                                     "",
-                                    AccessModes.UNKNOWN)));
+                                    AccessModes.UNKNOWN,
+                                    "",
+                                    VolumeRetention.KEPT)));
         }
         changes.clear();
     }

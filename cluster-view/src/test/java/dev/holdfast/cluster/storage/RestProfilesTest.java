@@ -14,6 +14,7 @@ import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
+import dev.holdfast.view.VolumeRetention;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copies;
 import dev.holdfast.view.VolumeState.Copy;
@@ -180,7 +181,9 @@ final class RestProfilesTest {
                                 affinity,
                                 Map.of(),
                                 "",
-                                AccessModes.UNKNOWN)));
+                                AccessModes.UNKNOWN,
+                                "",
+                                VolumeRetention.KEPT)));
         RestReader.read(profile, answers(profile))
                 .forEach((id, facts) -> assembly.put(id, new ObservedObject.OfStorage(facts)));
         return assembly.view();

@@ -48,13 +48,24 @@ public record BudgetHold(
 
     /** Whether a drain gets past it by trying again. */
     public boolean ends() {
-        return operator.map(outlook -> outlook.unless().isEmpty())
+        return operator.map(outlook -> outlook.unless().isEmpty() || isOnDeadNode())
                 .orElse(kind == Kind.IN_TURN && !stuck);
     }
 
     /** Whether its operator lifts it after a cordon, so that nobody has anything to do. */
     public boolean isLifted() {
-        return operator.isPresent() && ends();
+        return operator.filter(outlook -> outlook.unless().isEmpty()).isPresent();
+    }
+
+    /** Whether nobody lifts the budget, and the wait ends when Kubernetes deletes the pod. */
+    public boolean isOnDeadNode() {
+        return operator.filter(outlook -> outlook.remedy() instanceof BudgetRemedy.FenceNode)
+                .isPresent();
+    }
+
+    /** Returns what happens and what to do, as one clause. */
+    public String textWithRemedy() {
+        return text() + "; " + remedy().text();
     }
 
     /** The budgets as {@code namespace/name}. */

@@ -220,6 +220,15 @@ public final class DrainAssessor {
                                                     || one.mayGoInSteps());
         }
 
+        /**
+         * Returns the copies of volumes that go with the nodes; absent unless they are replaced.
+         */
+        public Optional<ReplacedCopies> replacedCopies() {
+            return replace
+                    ? none().replacedCopies(nodes).map(ReplacedCopies::new)
+                    : Optional.empty();
+        }
+
         /** What holds up the eviction of their pods, the worst first. */
         public List<BudgetHold> budgets() {
             return holds.ofDrain(concernedPods());

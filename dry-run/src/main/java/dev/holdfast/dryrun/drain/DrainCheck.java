@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param annotations commands that say that a workload of the general rules needs a majority
  * @param reports those about its databases
  * @param unasked what it takes for granted without reports, and how to get them
+ * @param replaced the copies of volumes that go with the nodes; absent unless they are replaced
  * @param asides those of the notes that are about databases which are not in the way
  */
 public record DrainCheck(
@@ -49,6 +50,7 @@ public record DrainCheck(
         List<String> annotations,
         List<ReportUse> reports,
         Optional<String> unasked,
+        Optional<ReplacedCopies> replaced,
         Set<String> asides) {
     /** A warning spells out a command for so many nodes at most. */
     private static final int MOST_IN_COMMAND = 5;
@@ -72,7 +74,25 @@ public record DrainCheck(
                 List.of(),
                 List.of(),
                 Optional.empty(),
+                Optional.empty(),
                 Set.of());
+    }
+
+    /** Returns this answer with the copies that go with its nodes. */
+    DrainCheck with(Optional<ReplacedCopies> copies) {
+        return new DrainCheck(
+                subject,
+                answer,
+                stranded,
+                budgets,
+                notes,
+                findings,
+                evidence,
+                annotations,
+                reports,
+                unasked,
+                copies,
+                asides);
     }
 
     public DrainCheck {
@@ -221,9 +241,7 @@ public record DrainCheck(
      * up.
      */
     public List<String> warnings() {
-        return Stream.concat(
-                        ofData().stream(),
-                        inTheWay().stream().map(hold -> hold.text() + "; " + hold.remedy().text()))
+        return Stream.concat(ofData().stream(), inTheWay().stream().map(BudgetHold::textWithRemedy))
                 .toList();
     }
 

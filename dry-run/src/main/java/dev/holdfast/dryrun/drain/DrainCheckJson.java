@@ -13,6 +13,7 @@ import java.util.Optional;
  * names.
  *
  * @param stranded the members that a drain of the node leaves without a node
+ * @param copies with {@code --replace}, each copy of a volume that goes with the nodes
  */
 public record DrainCheckJson(
         Optional<String> pod,
@@ -28,7 +29,8 @@ public record DrainCheckJson(
         List<Lint.Json> findings,
         Optional<String> evidence,
         List<ReportUse> reports,
-        Optional<String> unasked) {
+        Optional<String> unasked,
+        Optional<List<ReplacedCopies.Json>> copies) {
     /**
      * A {@link BudgetHold}.
      *
@@ -64,6 +66,7 @@ public record DrainCheckJson(
                 check.findings().json(),
                 check.evidence().map(Evidence::toString),
                 check.reports(),
-                check.unasked());
+                check.unasked(),
+                check.replaced().map(ReplacedCopies::json));
     }
 }

@@ -50,6 +50,8 @@ public final class DrainCheckText {
                 add(hold.remedy(), lines);
             }
         }
+        check.replaced()
+                .ifPresent(copies -> lines.add("", copies.summary(check.subject().names())));
         check.notes().stream()
                 .filter(note -> verbose || !check.asides().contains(note))
                 .forEach(note -> lines.add("", note));

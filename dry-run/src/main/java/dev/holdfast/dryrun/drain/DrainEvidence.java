@@ -61,6 +61,7 @@ final class DrainEvidence {
                 annotations(pods),
                 databases.reports(policies(pods)),
                 databases.unasked(policies(pods), _ -> check.answer().allowed(), "drain-check"),
+                check.replaced(),
                 asides(check, pods));
     }
 

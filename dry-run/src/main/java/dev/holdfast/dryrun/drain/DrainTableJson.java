@@ -29,7 +29,8 @@ public record DrainTableJson(
             List<String> warnings,
             Optional<List<String>> stranded,
             List<DrainCheckJson.Budget> budgets,
-            Optional<String> evidence) {
+            Optional<String> evidence,
+            Optional<List<ReplacedCopies.Json>> copies) {
         private static Node of(DrainTable.Row row) {
             DrainCheckJson check = DrainCheckJson.of(row.check());
             return new Node(
@@ -41,7 +42,8 @@ public record DrainTableJson(
                     check.warnings(),
                     check.stranded(),
                     check.budgets(),
-                    check.evidence());
+                    check.evidence(),
+                    check.copies());
         }
     }
 

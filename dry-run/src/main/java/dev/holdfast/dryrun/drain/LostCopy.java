@@ -25,8 +25,7 @@ public record LostCopy(String node, VolumeRepair volume, StorageRemedy.NoRebuild
     public static List<LostCopy> lastOf(List<LostCopy> all, boolean replace) {
         Map<String, List<LostCopy>> byVolume =
                 all.stream()
-                        .filter(copy ->
-                                !replace || copy.why instanceof StorageRemedy.RebuildDetached)
+                        .filter(copy -> !replace || !(copy.why instanceof StorageRemedy.OpenNode))
                         .collect(
                                 Collectors.groupingBy(
                                         copy -> copy.volume.claim(),
@@ -83,15 +82,18 @@ public record LostCopy(String node, VolumeRepair volume, StorageRemedy.NoRebuild
                                 Collectors.toList()))
                 .values()
                 .stream()
-                .map(alike ->
-                        clause.apply(
-                                alike.getFirst(),
-                                (alike.size() == 1 ? "claim " : "claims ")
-                                        + Wording.names(
-                                                alike.stream()
-                                                        .map(copy -> copy.volume.claim())
-                                                        .sorted()
-                                                        .toList())))
+                .map(alike -> clause.apply(alike.getFirst(), subjects(alike)))
                 .toList();
+    }
+
+    /** For example {@code claims db/a, db/b}. Volumes without a claim are called volumes. */
+    private static String subjects(List<LostCopy> copies) {
+        List<VolumeRepair> volumes = copies.stream().map(LostCopy::volume).toList();
+        return volumes.size() > 1
+                        && volumes.stream()
+                                .allMatch(its -> its.view().claimOf(its.volume().name()) != null)
+                ? "claims "
+                        + Wording.names(volumes.stream().map(VolumeRepair::claim).sorted().toList())
+                : Wording.names(volumes.stream().map(VolumeRepair::subject).sorted().toList());
     }
 }

@@ -9,6 +9,7 @@ import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
@@ -41,6 +42,9 @@ final class NodeChecks {
     private final NodePods running;
     private final DrainAssessor assessor;
 
+    /** A note about the claims that fit no disk. */
+    private final Optional<String> unplaced;
+
     NodeChecks(Situation situation, Databases databases, boolean replace) {
         this.situation = situation;
         this.databases = databases;
@@ -50,6 +54,23 @@ final class NodeChecks {
         this.findings = Lint.of(databases);
         this.running = new NodePods(databases);
         this.assessor = new DrainAssessor(situation, databases, replace);
+        this.unplaced = unplacedClaims(view);
+    }
+
+    private static Optional<String> unplacedClaims(ClusterView view) {
+        List<String> claims =
+                view.listed()
+                        .all(ListedFact.UnscheduledVolume.class)
+                        .flatMap(fact -> Stream.ofNullable(view.volume(fact.volume())))
+                        .filter(volume -> volume.isUnlisted() && DataVolume.isEmpty(view, volume))
+                        .flatMap(volume -> Stream.ofNullable(view.claimOf(volume.name())))
+                        .sorted()
+                        .toList();
+        return claims.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "Longhorn has found no disk for these claims, so they have no data on any node: "
+                                + Wording.names(claims));
     }
 
     DrainCheck together(List<String> nodes) {
@@ -123,7 +144,7 @@ final class NodeChecks {
                         found.budgets(),
                         notes,
                         findings);
-        return evidence.of(check, members, stopped);
+        return evidence.of(check.with(found.replacedCopies()), members, stopped);
     }
 
     private Optional<List<String>> stranded(
@@ -169,6 +190,7 @@ final class NodeChecks {
                 }
             }
         }
+        unplaced.ifPresent(notes::add);
         DrainCheck.unreadBudgets(situation).ifPresent(notes::add);
         return notes.stream().distinct().toList();
     }
@@ -202,11 +224,11 @@ final class NodeChecks {
         return here < 2
                 ? Stream.empty()
                 : Stream.of(
-                        "%s has %d of the %d current copies of claim %s."
+                        "%s has %d of the %d current copies of %s."
                                 .formatted(
                                         node,
                                         here,
                                         volume.listed().serving().count(),
-                                        volume.claim()));
+                                        volume.subject()));
     }
 }

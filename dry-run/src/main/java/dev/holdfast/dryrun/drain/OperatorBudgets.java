@@ -164,6 +164,7 @@ public final class OperatorBudgets {
                                 })
                                 .stream())
                 .findFirst()
+                .or(() -> storage.ofDeadNode(pod))
                 .or(() -> storage.ofAttached(pod))
                 .orElse(Outlook.LIFTS);
     }

@@ -2,6 +2,7 @@ package dev.holdfast.dryrun.drain;
 
 import dev.holdfast.dryrun.drain.OperatorBudgets.Outlook;
 import dev.holdfast.eviction.VolumeRepair;
+import dev.holdfast.reason.BudgetRemedy;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.StorageRemedy;
 import dev.holdfast.replica.DataVolume;
@@ -95,6 +96,24 @@ public final class StorageBudgets {
                         .allMatch(going);
     }
 
+    /**
+     * For the pod of a storage system on a node that is not Ready. Longhorn's
+     * syncInstanceManagerPDB leaves the budget of an instance manager that does not run.
+     */
+    Optional<Outlook> ofDeadNode(PodState pod) {
+        return pod.node()
+                .map(view::node)
+                .filter(node -> !node.ready() && !node.isOutOfService())
+                .filter(_ ->
+                        view.storageSystems().stream()
+                                .flatMap(system -> system.hosts().stream())
+                                .anyMatch(hosts -> hosts.has(pod)))
+                .map(node ->
+                        new Outlook(
+                                node.name() + " is not Ready",
+                                new BudgetRemedy.FenceNode(node.name())));
+    }
+
     /** For a volume that no eviction detaches from the node of a storage system's pod. */
     Optional<Outlook> ofAttached(PodState pod) {
         String node = pod.node().orElseThrow();
@@ -114,7 +133,7 @@ public final class StorageBudgets {
                         .filter(user ->
                                 user.ready() || user.node().filter(node::equals).isPresent())
                         .toList();
-        String claim = "claim " + volume.claim();
+        String claim = volume.subject();
         if (volume.listed().traits().share().isPresent()
                 && !view.usersOf(volume.volume().name()).isEmpty()) {
             return Optional.empty();
@@ -161,6 +180,14 @@ public final class StorageBudgets {
 
     private static Optional<Outlook> ofMove(
             VolumeRepair volume, String node, Predicate<String> going) {
+        Optional<StorageRemedy.NoRebuild> wiped = volume.ofTrustedWipedCopies();
+        if (wiped.isPresent()) {
+            return Optional.of(
+                    new Outlook(
+                            "%s is set to move the copy of %s from %s first, and may fill the new copy from a wiped one"
+                                    .formatted(volume.listed().system(), volume.subject(), node),
+                            wiped.get()));
+        }
         if (volume.hasTargets(
                 volume.listed().wanted() - volume.listed().serving().filter(going.negate()).count(),
                 going)) {
@@ -169,10 +196,10 @@ public final class StorageBudgets {
         StorageRemedy.OpenNode none = volume.noTarget(_ -> false);
         return Optional.of(
                 new Outlook(
-                        "%s is set to move the copy of claim %s from %s first, and %s"
+                        "%s is set to move the copy of %s from %s first, and %s"
                                 .formatted(
                                         volume.listed().system(),
-                                        volume.claim(),
+                                        volume.subject(),
                                         node,
                                         none.cause()),
                         none));
@@ -183,6 +210,7 @@ public final class StorageBudgets {
         if (!openCopies(volume).stream().allMatch(going)
                 || isStopped(volume, going)
                 || (volume.does(StorageHabit.MOVES_LAST)
+                        && volume.ofTrustedWipedCopies().isEmpty()
                         && volume.listed().living(view) > 0
                         && volume.hasTargets(1, going))) {
             return Optional.empty();
@@ -212,7 +240,7 @@ public final class StorageBudgets {
             return new Remedy.OnlyNode();
         }
         return volume.listed().traits().pinned()
-                ? new Remedy.MoveVolume("claim " + volume.claim())
+                ? new Remedy.MoveVolume(volume.subject())
                 : new Remedy.InWords("give volume " + volume.claim() + " a copy on another node");
     }
 }

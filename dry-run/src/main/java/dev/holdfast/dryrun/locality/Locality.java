@@ -35,6 +35,7 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
         /** In the zone of a copy. */
         zone,
         unknown,
+        /** It has no node, or has not started on its node. */
         pending,
         /** A file server is between the pod and the copies. */
         shared,
@@ -50,10 +51,15 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
      * One row of the list.
      *
      * @param volumes its replicated ones
+     * @param faulted whether all copies of one of its volumes have failed
      * @param way present if it is away, and was tried
      */
     public record OfPod(
-            PodState pod, Place place, List<DataVolume> volumes, Optional<WayHome> way) {
+            PodState pod,
+            Place place,
+            List<DataVolume> volumes,
+            boolean faulted,
+            Optional<WayHome> way) {
         /** The node that a restart brings it to, with the labels as they are. */
         public Optional<String> home() {
             return way.orElse(null) instanceof WayHome.Restart restart && !restart.needsLabel()
@@ -79,7 +85,13 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
                     && !pod.finished()
                     && !pod.terminating()
                     && shown.test(pod.key())) {
-                rest.add(new OfPod(pod, place(view, pod), volumes, Optional.empty()));
+                rest.add(
+                        new OfPod(
+                                pod,
+                                place(view, pod),
+                                volumes,
+                                VolumeRepair.hasFaulted(view, pod),
+                                Optional.empty()));
             }
         });
         rest.sort(
@@ -111,7 +123,9 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
                 if (one.place.isAway()) {
                     tries--;
                     WayHome way = WayHome.of(after, one.pod, now);
-                    OfPod tried = new OfPod(one.pod, one.place, one.volumes, Optional.of(way));
+                    OfPod tried =
+                            new OfPod(
+                                    one.pod, one.place, one.volumes, one.faulted, Optional.of(way));
                     if (way instanceof WayHome.Restart restart && restarts.test(one.pod)) {
                         after = after.apply(new Change.PodPut(one.pod.runningOn(restart.node())));
                         taken.add(tried);
@@ -133,7 +147,7 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
     }
 
     private static Place place(ClusterView view, PodState pod) {
-        if (pod.isPending() || (pod.starting() && VolumeRepair.hasFaulted(view, pod))) {
+        if (pod.isPending() || pod.starting()) {
             return Place.pending;
         }
         if (DataDistance.isUnknown(view, pod) || pod.node().map(view::node).isEmpty()) {

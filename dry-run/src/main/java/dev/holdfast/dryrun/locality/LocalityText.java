@@ -118,10 +118,14 @@ public final class LocalityText {
     public static String help(OfPod one) {
         return switch (one.place()) {
             case beside -> "";
-            case pending ->
-                    one.pod().isPending()
-                            ? ""
-                            : new StorageRemedy.RestoreVolumes(List.of(one.pod().name())).action();
+            case pending -> {
+                if (one.pod().isPending()) {
+                    yield "";
+                }
+                yield one.faulted()
+                        ? new StorageRemedy.RestoreVolumes(List.of(one.pod().name())).action()
+                        : "it has not started on its node; read its events";
+            }
             case shared -> "nothing: it reads through a file server";
             case unknown ->
                     one.volumes().stream()

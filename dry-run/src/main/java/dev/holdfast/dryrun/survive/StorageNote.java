@@ -3,10 +3,10 @@ package dev.holdfast.dryrun.survive;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Role;
 import dev.holdfast.reason.FactRemedy;
+import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.StoredAnnotation;
-import dev.holdfast.status.HeldMembers;
 import dev.holdfast.status.Survival.RoleReport;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
@@ -173,7 +173,7 @@ public record StorageNote(Kind kind, String text, Optional<String> command, List
         return new StorageNote(
                 Kind.ManualFailover,
                 String.join(" ", sentences),
-                Optional.of(HeldMembers.fence("NODE")),
+                Optional.of(Kubectl.fence("NODE")),
                 List.copyOf(policies));
     }
 }

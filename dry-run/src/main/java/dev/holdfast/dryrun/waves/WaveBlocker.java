@@ -160,9 +160,7 @@ public sealed interface WaveBlocker {
         /** As for any claim without a pod, nothing says whether a detached volume is needed. */
         @Override
         public String cause() {
-            return remedies.getFirst() instanceof StorageRemedy.RebuildDetached
-                    ? "unknown"
-                    : "data";
+            return remedies.getFirst() instanceof StorageRemedy.OpenNode ? "data" : "unknown";
         }
     }
 

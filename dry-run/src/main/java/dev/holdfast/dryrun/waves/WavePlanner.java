@@ -2,7 +2,6 @@ package dev.holdfast.dryrun.waves;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.dryrun.drain.BudgetHold;
 import dev.holdfast.dryrun.drain.DrainAssessor;
 import dev.holdfast.dryrun.drain.DrainCheck;
 import dev.holdfast.dryrun.drain.DrainSteps;
@@ -283,8 +282,9 @@ final class WavePlanner {
         draft.nodes()
                 .forEach(node ->
                         budgets.holds(node.evicted()).stream()
-                                .filter(hold -> hold.operator().isEmpty())
-                                .map(BudgetHold::text)
+                                .filter(hold -> hold.operator().isEmpty() || hold.isOnDeadNode())
+                                .map(hold ->
+                                        hold.isOnDeadNode() ? hold.textWithRemedy() : hold.text())
                                 .forEach(warnings::add));
         return new Wave(
                 names.stream().sorted().toList(),
@@ -298,6 +298,7 @@ final class WavePlanner {
                 keys(draft.nodes().stream().flatMap(node -> node.leaders().stream())),
                 keys(Stream.concat(draft.waiting().stream(), waitingForZones(draft))),
                 List.copyOf(warnings),
+                assessor.of(names.stream().sorted().toList()).replacedCopies(),
                 border);
     }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.dryrun.waves;
 
+import dev.holdfast.dryrun.drain.ReplacedCopies;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.policy.PolicyStatus.Result;
@@ -43,6 +44,7 @@ public record Waves(
      * @param leaders those of them that lead, by a report
      * @param waiting the pods that no other node takes, and that stay down until theirs is back
      * @param warnings what stops or is lost, although it is allowed
+     * @param replaced the copies of volumes that go with the nodes; absent unless they are replaced
      * @param border why the next wave is not a part of this one; absent for the last
      */
     public record Wave(
@@ -52,10 +54,12 @@ public record Waves(
             List<String> leaders,
             List<String> waiting,
             List<String> warnings,
+            Optional<ReplacedCopies> replaced,
             Optional<WaveBlocker> border) {
         /** This wave with another border. */
         public Wave before(WaveBlocker next) {
-            return new Wave(nodes, zones, members, leaders, waiting, warnings, Optional.of(next));
+            return new Wave(
+                    nodes, zones, members, leaders, waiting, warnings, replaced, Optional.of(next));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.dryrun.waves;
 
+import dev.holdfast.dryrun.drain.ReplacedCopies;
 import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.reason.Remedy;
 import java.util.List;
@@ -33,6 +34,7 @@ public record WavesJson(
             List<String> leaders,
             List<String> waiting,
             List<String> warnings,
+            Optional<List<ReplacedCopies.Json>> copies,
             Optional<Border> border) {
 
         private static Wave of(Waves.Wave wave) {
@@ -43,6 +45,7 @@ public record WavesJson(
                     wave.leaders(),
                     wave.waiting(),
                     wave.warnings(),
+                    wave.replaced().map(ReplacedCopies::json),
                     wave.border().map(it -> new Border(it.cause(), it.reasons())));
         }
     }

@@ -154,6 +154,7 @@ public final class WavesText {
             lines.add("  ", "Leaders: " + Wording.names(wave.leaders()));
         }
         waiting(wave.waiting()).ifPresent(text -> lines.add("  ", text));
+        wave.replaced().ifPresent(copies -> lines.add("  ", copies.summary(wave.nodes())));
         some("  ", wave.warnings().stream().map("warning: "::concat).toList(), lines);
         border(number, wave).ifPresent(text -> lines.add("  ", text));
     }

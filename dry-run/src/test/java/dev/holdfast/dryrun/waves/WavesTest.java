@@ -570,7 +570,16 @@ final class WavesTest {
     @Test
     void anEphemeralVolumeKeepsNoNodeFromBeingReplaced() throws Unanswerable {
         SmallCluster cluster =
-                ring().pod("job", "a1", Map.of()).local("job", "a1").ephemeral("job");
+                ring().pod("job", "a1", Map.of())
+                        .local("job", "a1")
+                        // Kubernetes names the claim of an ephemeral volume after the pod and the
+                        // volume.
+                        .put(new Change.ClaimGone("ns", "data-job"))
+                        .claim("job-data", Map.of(), Optional.of("pv-data-job"))
+                        .change(
+                                "job",
+                                pod -> pod.claims = List.of(new PodState.Mount("data", "job-data")))
+                        .ephemeral("job");
         own(cluster, "job", "Job", "job");
 
         assertThat(replacing(cluster, "a1")).isEqualTo(Result.HOLD);

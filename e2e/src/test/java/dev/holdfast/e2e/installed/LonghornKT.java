@@ -178,4 +178,28 @@ final class LonghornKT {
         cluster.kubectl(vouch.group(1).split(" ")).orThrow();
         assertThat(holdfast.run("drain-check", other, "--replace").exitCode()).isZero();
     }
+
+    @Test
+    void aDrainSeesAVolumeThatOnlyLonghornKnows() {
+        SimulatedLonghorn longhorn = cluster.addLonghorn("longhorn", 2);
+        List<String> copies = awaitCopies(longhorn, start(SINGLE, 1), 2);
+        String node =
+                nodes.stream().filter(name -> !copies.contains(name)).findFirst().orElseThrow();
+        longhorn.change(model -> {
+            model.set(DrainPolicy.ALWAYS_ALLOW);
+            model.create("kept", List.of(node));
+            model.attach("kept", node);
+            model.detach("kept");
+        });
+        cluster.await(
+                () ->
+                        holdfast.run("drain-check", node, "--replace").exitCode()
+                                == ExitCode.CANNOT_TELL,
+                "the volume keeps its node");
+
+        var drain = holdfast.run("drain", node, "--replace", "--timeout=1s", "--", "true");
+
+        assertThat(drain.exitCode()).as(drain.out() + drain.err()).isEqualTo(ExitCode.NO);
+        assertThat(drain.err()).contains("volume kept of longhorn, which has no PersistentVolume");
+    }
 }

@@ -9,7 +9,6 @@ import dev.holdfast.exit.ExitCode;
 import dev.holdfast.operations.drain.DrainOptions.Flag;
 import dev.holdfast.operations.drain.DrainProgress.Event;
 import dev.holdfast.reason.NodeClosure;
-import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StorageHabit;
@@ -401,14 +400,7 @@ final class Drain {
         for (RoleBaseline role : before) {
             state = new PlacementRepair(context, role, about).run(state);
         }
-        if (!before.isEmpty()) {
-            progress.say(
-                    Event.recovered,
-                    nodes,
-                    "Back and current: "
-                            + Wording.names(
-                                    before.stream().map(RoleBaseline::policy).distinct().toList()));
-        }
+        WaveRecovery.tellResult(progress, nodes, before, state.databases().view());
         record(List.of(), List.of());
         return state;
     }

@@ -1,12 +1,15 @@
 package dev.holdfast.operations.drain;
 
 import dev.holdfast.dryrun.Questions;
+import dev.holdfast.eviction.VolumeRepair;
 import dev.holdfast.eviction.WipedNode;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.VolumeState;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +21,8 @@ import java.util.stream.Stream;
 
 /** Keeps the journal's record of {@linkplain WipedNode wiped copies} up to date. */
 record DrainMemory(DrainCluster cluster, DrainJournal journal) {
+    private static final int NAMED_VOLUMES = 10;
+
     private List<WipedNode> all() {
         return journal.wiped().orElse(List.of());
     }
@@ -27,8 +32,17 @@ record DrainMemory(DrainCluster cluster, DrainJournal journal) {
         store(
                 Stream.concat(
                         all().stream().filter(old -> !nodes.contains(old.node())),
-                        nodes.stream()
-                                .map(node -> WipedNode.of(cluster.view(), node, cluster.now()))));
+                        nodes.stream().map(this::wipedNow)));
+    }
+
+    private WipedNode wipedNow(String node) {
+        ClusterView view = cluster.view();
+        WipedNode now = WipedNode.of(view, node, cluster.now());
+        return all().stream()
+                .filter(old -> old.node().equals(node))
+                .findFirst()
+                .map(old -> now.after(old.seeing(view)))
+                .orElse(now);
     }
 
     /** Takes note of what storage systems have noticed, without a request unless that is new. */
@@ -106,34 +120,64 @@ record DrainMemory(DrainCluster cluster, DrainJournal journal) {
                                 .filter(copy ->
                                         (copy.local() || copy.filled() > 0)
                                                 && copy.filled() < now.at())
-                                .toList());
+                                .toList(),
+                        List.of());
     }
 
     /** A state in which the wiped copies are lost. */
     Questions corrected(Questions state) throws CommandFailed {
         ClusterView view = state.situation().view();
         // A volume that could not be read must not be forgotten.
-        if (state.situation().unreadOfAllNodes().isEmpty()) {
+        if (!all().isEmpty()
+                && state.situation().unreadOfAllNodes().isEmpty()
+                && hasAllVolumes(view)) {
             store(all().stream().map(node -> node.withoutDeleted(view).seeing(view)));
         }
-        List<Change> corrections = WipedNode.corrections(view, all());
+        List<Change> corrections = List.copyOf(WipedNode.corrections(view, all()));
         return corrections.isEmpty() ? state : state.supposing(corrections);
     }
 
+    private static boolean hasAllVolumes(ClusterView view) {
+        List<VolumeState> volumes = new ArrayList<>();
+        view.forEachVolume(volumes::add);
+        return volumes.stream().noneMatch(VolumeState::standsForUnreadVolumes);
+    }
+
     private void store(Stream<WipedNode> nodes) throws CommandFailed {
-        List<WipedNode> next = nodes.filter(node -> !node.copies().isEmpty()).toList();
+        List<WipedNode> next = nodes.filter(node -> !node.hasNoCopies()).toList();
         if (!all().equals(next)) {
             journal.remember(next);
         }
     }
 
-    /**
-     * For people: a line for each node that is there, and whose copies only this record calls lost.
-     */
+    /** For people: what to do about the copies that only this record calls lost or doubtful. */
     List<String> lines() {
+        return Stream.concat(toDelete().stream(), toVouchFor().stream()).toList();
+    }
+
+    /** Whoever attaches such a volume after the drain puts an empty copy into service. */
+    private List<String> toDelete() {
+        ClusterView view = cluster.view();
+        List<String> advice =
+                WipedNode.corrections(view, all()).stream()
+                        .flatMap(change -> VolumeRepair.of(view, change.volume()).stream())
+                        .flatMap(volume -> volume.ofTrustedWipedCopies().stream())
+                        .map(why -> "To do: " + why.cause() + ", so " + why.text())
+                        .toList();
+        return advice.size() <= NAMED_VOLUMES
+                ? advice
+                : Stream.concat(
+                                advice.stream().limit(NAMED_VOLUMES),
+                                Stream.of(
+                                        "%d more volumes have such copies; docs/reference/drain.md says how to remove them"
+                                                .formatted(advice.size() - NAMED_VOLUMES)))
+                        .toList();
+    }
+
+    private List<String> toVouchFor() {
         ClusterView view = cluster.view();
         return all().stream()
-                .filter(node -> view.nodeId(node.node()) >= 0)
+                .filter(node -> view.nodeId(node.node()) >= 0 && !node.copies().isEmpty())
                 .map(node ->
                         "These claims count as lost on %s until they are rebuilt: %s. Only if you know that the node has their data, vouch for it: %s"
                                 .formatted(

@@ -1,5 +1,7 @@
 package dev.holdfast.operations.drain;
 
+import dev.holdfast.dryrun.OutputFormat;
+import dev.holdfast.dryrun.drain.ReplacedCopies;
 import dev.holdfast.policy.document.Printable;
 import dev.holdfast.status.Wording;
 import java.io.PrintWriter;
@@ -88,7 +90,7 @@ final class DrainProgress {
         Instant now = clock.get();
         if (told.getOrDefault(message, Instant.MIN).plus(REMINDER).isBefore(now)) {
             told.put(message, now);
-            say(Event.waiting, nodes, message, deadline);
+            say(Event.waiting, nodes, message, deadline, Map.of());
         }
     }
 
@@ -107,12 +109,29 @@ final class DrainProgress {
                 json ? line : "[" + node + "] " + line.replace("\t", "    "));
     }
 
-    void say(Event event, List<String> nodes, String message) {
-        say(event, nodes, message, Optional.empty());
+    /** Says which copies of volumes the commands of these nodes are about to destroy. */
+    void replacing(List<String> nodes, ReplacedCopies copies) {
+        say(
+                Event.note,
+                nodes,
+                copies.summary(nodes),
+                Optional.empty(),
+                Map.of("copies", OutputFormat.tree(copies.json())));
     }
 
+    void say(Event event, List<String> nodes, String message) {
+        say(event, nodes, message, Optional.empty(), Map.of());
+    }
+
+    /**
+     * @param fields further fields of the event in JSON
+     */
     private synchronized void say(
-            Event event, List<String> nodes, String message, Optional<Instant> deadline) {
+            Event event,
+            List<String> nodes,
+            String message,
+            Optional<Instant> deadline,
+            Map<String, Object> fields) {
         Instant now = clock.get();
         if (json) {
             Map<String, Object> line = new LinkedHashMap<>();
@@ -123,6 +142,7 @@ final class DrainProgress {
             line.put("message", message);
             deadline.ifPresent(
                     time -> line.put("deadline", time.truncatedTo(ChronoUnit.SECONDS).toString()));
+            line.putAll(fields);
             out.println(JSON.writeValueAsString(line));
         } else {
             // A message may end with a command, so the deadline stands before it.

@@ -103,7 +103,9 @@ public record RestartSession(
             throws CommandFailed {
         List<Change> changes =
                 new ArrayList<>(
-                        WipedNode.corrections(state.situation().view(), lock.wipedCopies()));
+                        List.copyOf(
+                                WipedNode.corrections(
+                                        state.situation().view(), lock.wipedCopies())));
         if (view.objects(Kinds.NAMESPACE, "") instanceof ResourceList.Found(var namespaces)) {
             for (Map<?, ?> namespace : namespaces) {
                 Field.root(namespace)

@@ -164,6 +164,12 @@ record RoleBaseline(
 
     /** What its members lack now, and did not lack before. */
     List<MemberLag> awaited(ClusterView view) {
+        List<MemberLag> now = lagsIn(view);
+        return now.stream().filter(lag -> isNew(lag, now)).toList();
+    }
+
+    /** All that its members lack now. */
+    List<MemberLag> lagsIn(ClusterView view) {
         Optional<PolicyMembers> found = view.policy(policy);
         Optional<Integer> index = found.flatMap(this::index);
         List<MemberLag> now = new ArrayList<>();
@@ -180,7 +186,7 @@ record RoleBaseline(
                     .forEach(name ->
                             now.add(new MemberLag(name, MemberLag.Kind.DOWN, "has no pod")));
         }
-        return now.stream().filter(lag -> isNew(lag, now)).toList();
+        return now;
     }
 
     private boolean isNew(MemberLag lag, List<MemberLag> now) {

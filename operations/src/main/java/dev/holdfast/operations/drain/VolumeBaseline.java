@@ -10,7 +10,6 @@ import dev.holdfast.view.VolumeState.Copy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -106,9 +105,7 @@ record VolumeBaseline(Map<String, Integer> copies) {
                 lack(view, volume, before, replaced)
                         .ifPresent(text ->
                                 lacking.add(
-                                        "claim "
-                                                + Objects.requireNonNullElse(
-                                                        view.claimOf(name), name)
+                                        VolumeRepair.subject(view, name)
                                                 + " has "
                                                 + text
                                                 + because(obstacle)));

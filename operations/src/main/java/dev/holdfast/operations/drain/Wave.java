@@ -145,7 +145,10 @@ final class Wave {
                 started.add(step);
             }
         }
-        if (options.replaces()) {
+        if (options.replaces() && !started.isEmpty()) {
+            permit.replacedCopies(steps.goingDown())
+                    .ifPresent(copies ->
+                            progress.replacing(names(started), copies.on(names(started))));
             context.memory().wiping(names(started));
         }
         if (!options.command().isEmpty()) {

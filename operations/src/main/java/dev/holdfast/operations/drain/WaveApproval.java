@@ -1,7 +1,9 @@
 package dev.holdfast.operations.drain;
 
 import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.drain.BudgetHold;
 import dev.holdfast.dryrun.drain.DrainAssessor;
+import dev.holdfast.dryrun.drain.ReplacedCopies;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.NodeDrain;
 import dev.holdfast.eviction.NodeLeases;
@@ -125,6 +127,25 @@ final class WaveApproval {
                         && !affected.hasSuffered(seen.situation().view(), context.cluster().view());
         nextQuestion = context.cluster().now().plusSeconds(1).plus(context.since(start));
         return judged ? refusal : refusal.or(() -> Optional.of(CHANGED));
+    }
+
+    /** Right after an approval: the copies that go with these nodes, if they are replaced. */
+    Optional<ReplacedCopies> replacedCopies(List<String> nodes) {
+        return assess(seen, nodes).flatMap(DrainAssessor.Assessment::replacedCopies);
+    }
+
+    /** Explains a refused eviction, if a budget keeps the pod on a dead node. */
+    Optional<String> heldOnDeadNode(PodState pod) {
+        return pod
+                .node()
+                .map(seen.situation().view()::node)
+                .filter(node -> !node.ready())
+                .flatMap(node -> assess(seen, List.of(node.name())))
+                .stream()
+                .flatMap(node -> node.budgets().stream())
+                .filter(hold -> hold.isOnDeadNode() && hold.pods().contains(pod.key()))
+                .findFirst()
+                .map(BudgetHold::textWithRemedy);
     }
 
     /** Right after a refusal: the one of these pods that may leave ahead of the others, if any. */

@@ -181,7 +181,9 @@ final class WaveEvictions {
                 if (answers.get(i).isEmpty()) {
                     step.evicted.add(pod.uid());
                 } else if (step.obstacle.isEmpty()) {
-                    step.obstacle = answers.get(i).map(why -> pod.key() + " may not go: " + why);
+                    Optional<String> refused =
+                            answers.get(i).map(why -> pod.key() + " may not go: " + why);
+                    step.obstacle = permit.heldOnDeadNode(pod).or(() -> refused);
                 }
             }
         }

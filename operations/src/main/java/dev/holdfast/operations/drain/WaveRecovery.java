@@ -11,6 +11,7 @@ import dev.holdfast.reason.HoldfastCommand;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.StorageRemedy;
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -119,6 +121,40 @@ final class WaveRecovery {
         }
     }
 
+    /**
+     * Says which databases are whole after a wave. The drain does not wait for what a member lacked
+     * before the wave, such as a pod of a dead node, so others may not be.
+     */
+    static void tellResult(
+            DrainProgress progress,
+            List<String> nodes,
+            List<RoleBaseline> roles,
+            ClusterView view) {
+        Set<String> whole = new LinkedHashSet<>(roles.stream().map(RoleBaseline::policy).toList());
+        Set<String> lacking = new LinkedHashSet<>();
+        for (RoleBaseline role : roles) {
+            for (MemberLag lag : role.lagsIn(view)) {
+                whole.remove(role.policy());
+                lacking.add(new Awaited(role.namespace(), lag, Optional.empty()).text());
+            }
+        }
+        if (!whole.isEmpty()) {
+            progress.say(Event.recovered, nodes, "Back and current: " + Wording.names(whole));
+        }
+        if (!lacking.isEmpty()) {
+            progress.say(
+                    Event.note,
+                    nodes,
+                    "Going on without waiting for these members: "
+                            + some(List.copyOf(lacking), SHOWN));
+        }
+    }
+
+    private static String some(List<String> texts, int shown) {
+        return String.join("; ", texts.stream().limit(shown).toList())
+                + (texts.size() > shown ? "; and " + (texts.size() - shown) + " more" : "");
+    }
+
     /** The view tells when members turn Ready, so the cluster is seldom judged for them. */
     private void awaitReady(List<Awaited> down, Duration limit) throws CommandFailed {
         Instant start = cluster.now();
@@ -151,9 +187,7 @@ final class WaveRecovery {
 
     private void tell(String what, List<String> texts, int shown, Instant start, Duration limit)
             throws CommandFailed {
-        String text =
-                String.join("; ", texts.stream().limit(shown).toList())
-                        + (texts.size() > shown ? "; and " + (texts.size() - shown) + " more" : "");
+        String text = some(texts, shown);
         if (context.isOver(start, limit)) {
             throw CommandFailed.ofLines(
                     ExitCode.NO,

@@ -27,6 +27,10 @@ final class DrainStoriesTest extends Drains {
     private static final long[] RARE = {461, 495, 628};
 
     private final Random random = new Random(0);
+
+    /** Decides what becomes of claims. With a source of its own, each seed keeps its cluster. */
+    private final Random claims = new Random(0);
+
     private final List<Flag> flags = new ArrayList<>();
 
     static LongStream seeds() {
@@ -45,6 +49,7 @@ final class DrainStoriesTest extends Drains {
 
     private LateLonghorn setUp(long seed) {
         random.setSeed(new SplittableRandom(seed).nextLong());
+        claims.setSeed(new SplittableRandom(-seed).nextLong());
         List<String> nodes = List.of("a1", "b1", "c1", "a2").subList(0, 3 + random.nextInt(2));
         LateLonghorn longhorn = new LateLonghorn(nodes);
         cluster = longhorn.cluster;
@@ -59,6 +64,8 @@ final class DrainStoriesTest extends Drains {
                 longhorn.use(volume, node);
             } else if (random.nextInt(6) == 0) {
                 longhorn.model.attach(volume, node);
+            } else if (claims.nextBoolean()) {
+                deleteClaim(longhorn, volume);
             }
         }
         chooseCommand(longhorn);
@@ -68,6 +75,14 @@ final class DrainStoriesTest extends Drains {
         longhorn.settle();
         cluster.pause(Duration.ofSeconds(random.nextInt(120)));
         return longhorn;
+    }
+
+    private void deleteClaim(LateLonghorn longhorn, String volume) {
+        if (claims.nextBoolean()) {
+            longhorn.deleteClaim(volume);
+        } else {
+            longhorn.deletePersistentVolume(volume);
+        }
     }
 
     private void chooseCommand(LateLonghorn longhorn) {
@@ -157,6 +172,34 @@ final class DrainStoriesTest extends Drains {
         }
 
         assertThat(longhorn.model.volumes())
+                .noneMatch(volume -> longhorn.model.withLastWrite(volume).isEmpty());
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void anAdministratorWhoFollowsTheAdviceAndAddsReplicasLosesNoData(long seed) {
+        LateLonghorn longhorn = setUp(seed);
+        longhorn.disksKeepTheirIdentity = true;
+        Administrator administrator = new Administrator(longhorn);
+
+        for (String node : some(longhorn.model.nodes(), longhorn.model.nodes().size())) {
+            for (int run = 0; run < 3; run++) {
+                int printed = out.getBuffer().length();
+                if (endsWell(List.of(node), List.of())) {
+                    break;
+                }
+                cluster.pause(Duration.ofSeconds(random.nextInt(120)));
+                String volume = some(longhorn.model.volumes(), 1).getFirst();
+                switch (random.nextInt(4)) {
+                    case 0 -> administrator.addReplica(volume);
+                    case 1 -> administrator.removeUnusedClaim(volume);
+                    default -> administrator.follow(out.getBuffer().substring(printed));
+                }
+            }
+        }
+
+        assertThat(longhorn.model.volumes())
+                .as("seed %d:%n%s", seed, out)
                 .noneMatch(volume -> longhorn.model.withLastWrite(volume).isEmpty());
     }
 }

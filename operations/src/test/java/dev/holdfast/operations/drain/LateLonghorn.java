@@ -13,9 +13,11 @@ import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.PodState;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -34,6 +36,11 @@ final class LateLonghorn {
 
     /** Whether a wiped disk comes back as the same disk, and not as a new one. */
     boolean disksKeepTheirIdentity;
+
+    /** The volumes whose claims were deleted. Their PersistentVolumes are retained. */
+    private final Set<String> released = new HashSet<>();
+
+    private final Set<String> withoutPersistentVolume = new HashSet<>();
 
     private final ViewAssembly assembly;
     private Map<ObjectId, Map<String, Object>> published = Map.of();
@@ -59,6 +66,28 @@ final class LateLonghorn {
         model.attach(name, nodes.getFirst());
         model.detach(name);
         cluster.state.claim(name, Map.of(), Optional.of(name));
+    }
+
+    /** Deletes the claim of a volume. Its PersistentVolume stays. */
+    void deleteClaim(String volume) {
+        released.add(volume);
+        cluster.state.put(new Change.ClaimGone("ns", volume));
+    }
+
+    /** Deletes the claim and the retained PersistentVolume of a volume. Longhorn keeps the data. */
+    void deletePersistentVolume(String volume) {
+        deleteClaim(volume);
+        withoutPersistentVolume.add(volume);
+    }
+
+    /** Attaches a volume for as long as some rebuilds take, unless a pod has it. */
+    void attachForAWhile(String volume) {
+        if (cluster.view().pod("ns", volume) == null) {
+            model.nodes().forEach(node -> model.attach(volume, node));
+            cluster.pause(Duration.ofMinutes(3));
+            model.detach(volume);
+            settle();
+        }
     }
 
     /** Gives a volume a pod and a policy of the same name. */
@@ -121,14 +150,20 @@ final class LateLonghorn {
         }
     }
 
+    private Map<String, Object> persistentVolume(String name) {
+        Map<String, Object> object =
+                new TreeMap<>(LonghornObjects.persistentVolume(name, "disk", "1Gi", "ns", name));
+        object.put("status", Map.of("phase", released.contains(name) ? "Released" : "Bound"));
+        return object;
+    }
+
     private void publish() {
         Map<ObjectId, Map<String, Object>> now = new TreeMap<>();
         Stream.concat(
                         LonghornObjects.of(model).stream(),
                         model.volumes().stream()
-                                .map(name ->
-                                        LonghornObjects.persistentVolume(
-                                                name, "disk", "1Gi", "ns", name)))
+                                .filter(name -> !withoutPersistentVolume.contains(name))
+                                .map(this::persistentVolume))
                 .forEach(object -> now.put(ObjectId.of(object), object));
         published.keySet().stream().filter(id -> !now.containsKey(id)).forEach(assembly::remove);
         now.forEach((id, object) -> {

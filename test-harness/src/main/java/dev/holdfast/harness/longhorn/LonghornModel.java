@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * What Longhorn 1.12.1 does with the replicas of its volumes, and which disks really have the last
  * write. An attached volume takes a write after each change. Rebuilds go on only in {@link
- * #rebuild}, or in {@link #tick}, with which it also learns of its disks late. For one thread.
+ * #rebuild}, or in {@link #tick}, with which it also learns of its disks late. A replica on a wiped
+ * disk that keeps its identity serves like any other, and is the source of each rebuild. For one
+ * thread.
  */
 public final class LonghornModel {
     /** The CSI driver. */
@@ -48,6 +50,9 @@ public final class LonghornModel {
         boolean evictionRequested;
         boolean closed;
 
+        /** Whether it had its budget when it went down. Longhorn then leaves that as it is. */
+        boolean hadBudget;
+
         /** The {@link #diskFault} at the last look; null in a model that never ticked. */
         @Nullable String seenFault;
 
@@ -77,7 +82,7 @@ public final class LonghornModel {
     }
 
     static final class Volume {
-        final int wanted;
+        int wanted;
         final Map<String, Replica> replicas = new TreeMap<>();
         @Nullable Host engine;
         long lastWrite;
@@ -103,6 +108,9 @@ public final class LonghornModel {
         String lastHealthyAt = "";
         String lastFailedAt = "";
         long write;
+
+        /** Whether it lacks old data, because it was wiped or filled from a wiped replica. */
+        boolean hollow;
 
         Replica(Host host) {
             this.host = host;
@@ -191,6 +199,9 @@ public final class LonghornModel {
     public void node(String name, String zone, boolean up, boolean cordoned) {
         Host host = hosts.computeIfAbsent(name, Host::new);
         host.zone = zone;
+        if (host.up && !up) {
+            host.hadBudget = keepsBudget(name);
+        }
         host.up = up;
         host.cordoned = cordoned;
         write();
@@ -240,7 +251,7 @@ public final class LonghornModel {
         if (!host(node).diskWorks) {
             volumes.values().stream()
                     .flatMap(volume -> Stream.ofNullable(volume.replicas.get(node)))
-                    .forEach(replica -> replica.write = -1);
+                    .forEach(replica -> replica.hollow = true);
             host(node).diskWorks = true;
         }
     }
@@ -258,6 +269,9 @@ public final class LonghornModel {
     /** Whether the instance manager of a node has its PodDisruptionBudget. */
     public boolean keepsBudget(String node) {
         Host host = host(node);
+        if (!host.up) {
+            return host.hadBudget;
+        }
         return !host.cordoned
                 || volumes.values().stream()
                         .anyMatch(volume ->
@@ -304,6 +318,25 @@ public final class LonghornModel {
         return !volume.replicas.isEmpty() && volumes.putIfAbsent(name, volume) == null;
     }
 
+    /** A new volume that fits no disk. It gets no replica. */
+    public void createTooLarge(String name, int replicas) {
+        volumes.put(name, new Volume(replicas));
+    }
+
+    /** Sets numberOfReplicas. A lower number deletes no replica. */
+    public void setReplicas(String volume, int replicas) {
+        volume(volume).wanted = replicas;
+    }
+
+    /** Deletes a Replica. Longhorn's webhook refuses that for the last healthy one. */
+    public void deleteReplica(String name, String node) {
+        Map<String, Replica> replicas = volume(name).replicas;
+        if (replicas.values().stream()
+                .anyMatch(other -> other.isHealthy() && !other.host.name.equals(node))) {
+            replicas.remove(node);
+        }
+    }
+
     /** Deletes a volume with its replicas. */
     public void delete(String volume) {
         volumes.remove(volume);
@@ -314,9 +347,9 @@ public final class LonghornModel {
         return List.copyOf(volumes.keySet());
     }
 
-    /** Whether a volume would work on a node. */
+    /** Whether Longhorn would attach a volume to a node, with its data or without. */
     public boolean canAttach(String volume, String node) {
-        return hosts.containsKey(node) && host(node).runs() && !usable(volume).isEmpty();
+        return hosts.containsKey(node) && host(node).runs() && !startable(volume(volume)).isEmpty();
     }
 
     /** Starts the engine of a volume on a node, if it can and has not. */
@@ -325,7 +358,7 @@ public final class LonghornModel {
         if (canAttach(name, node) && !host(node).equals(volume.engine)) {
             volume.engine = host(node);
             volume.forRebuild = false;
-            usable(name).forEach(at -> join(volume, requireNonNull(volume.replicas.get(at))));
+            startable(volume).forEach(replica -> join(volume, replica));
             write();
         }
     }
@@ -357,7 +390,13 @@ public final class LonghornModel {
                                 (replica.isHealthy() || filled.contains(replica))
                                         && !isEvicted(volume, replica))
                         .toList();
-        filled.forEach(replica -> join(volume, replica));
+        boolean fromHollow =
+                volume.replicas.values().stream()
+                        .anyMatch(source -> source.isHealthy() && source.hollow);
+        for (Replica replica : filled) {
+            replica.hollow = fromHollow;
+            join(volume, replica);
+        }
         if (staying.size() >= volume.wanted) {
             volume.replicas.values().retainAll(staying);
         } else if (filled.isEmpty()) {
@@ -423,10 +462,7 @@ public final class LonghornModel {
         for (Volume volume : volumes.values()) {
             Collection<Replica> replicas = volume.replicas.values();
             if (volume.isServed()) {
-                replicas.stream()
-                        .filter(replica ->
-                                !replica.canRun() || (replica.isHealthy() && replica.write < 0))
-                        .forEach(this::fail);
+                replicas.stream().filter(replica -> !replica.canRun()).forEach(this::fail);
             }
             if (replicas.stream().noneMatch(Replica::isHealthy)) {
                 volume.engine = null;
@@ -447,14 +483,14 @@ public final class LonghornModel {
 
     // --- the truth
 
-    /** The nodes whose disks have the last write, running or not; none before the first write. */
+    /** The nodes whose disks have all writes, running or not; none before the first write. */
     public List<String> withLastWrite(String name) {
         return volume(name).lastWrite == 0
                 ? List.of()
                 : complete(volume(name)).map(replica -> replica.host.name).toList();
     }
 
-    /** The nodes whose replicas can serve a volume now. */
+    /** The nodes whose replicas can serve a volume now, with all its data. */
     public List<String> usable(String name) {
         return complete(volume(name))
                 .filter(replica -> replica.canRun() && replica.failedAt.isEmpty())
@@ -469,7 +505,17 @@ public final class LonghornModel {
 
     private static Stream<Replica> complete(Volume volume) {
         return volume.replicas.values().stream()
-                .filter(replica -> replica.hasDisk() && replica.write == volume.lastWrite);
+                .filter(replica ->
+                        replica.hasDisk() && !replica.hollow && replica.write == volume.lastWrite);
+    }
+
+    private static List<Replica> startable(Volume volume) {
+        return volume.replicas.values().stream()
+                .filter(replica ->
+                        replica.canRun()
+                                && replica.failedAt.isEmpty()
+                                && replica.write == volume.lastWrite)
+                .toList();
     }
 
     private String now() {

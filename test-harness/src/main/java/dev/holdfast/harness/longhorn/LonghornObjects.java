@@ -98,7 +98,16 @@ public final class LonghornObjects {
                                                 "state",
                                                 volume.engine == null ? "detached" : "attached",
                                                 "currentNodeID",
-                                                volume.engine == null ? "" : volume.engine.name))));
+                                                volume.engine == null ? "" : volume.engine.name,
+                                                "conditions",
+                                                List.of(
+                                                        Map.of(
+                                                                "type",
+                                                                "Scheduled",
+                                                                "status",
+                                                                isScheduled(model, volume)
+                                                                        ? "True"
+                                                                        : "False"))))));
         volume.replicas.forEach((node, replica) ->
                 all.add(
                         object(
@@ -108,6 +117,15 @@ public final class LonghornObjects {
                                 name + "-r-" + node,
                                 fields(name, volume, replica, model.isEvicted(volume, replica)))));
         return all;
+    }
+
+    /** A volume with data is not Scheduled either while it needs one more replica. */
+    private static boolean isScheduled(LonghornModel model, Volume volume) {
+        return volume.replicas.values().stream()
+                        .filter(replica ->
+                                volume.engine == null || !model.isEvicted(volume, replica))
+                        .count()
+                >= volume.wanted;
     }
 
     private static Map<String, Object> fields(

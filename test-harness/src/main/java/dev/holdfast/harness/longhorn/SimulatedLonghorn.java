@@ -114,10 +114,13 @@ public final class SimulatedLonghorn {
                 claims.getStore().list().stream()
                         .filter(claim -> storageClass.equals(claim.getSpec().getStorageClassName()))
                         .toList();
+        Set<String> claimed =
+                own.stream().map(SimulatedLonghorn::volumeOf).collect(Collectors.toSet());
+        // A volume that a test has made in the model stays for as long as any claim does.
         model.volumes
                 .keySet()
-                .retainAll(
-                        own.stream().map(SimulatedLonghorn::volumeOf).collect(Collectors.toSet()));
+                .removeIf(name ->
+                        own.isEmpty() || (name.startsWith("pvc-") && !claimed.contains(name)));
         if (own.isEmpty()) {
             deleteAll();
             return;

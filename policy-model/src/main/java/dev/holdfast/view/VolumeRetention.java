@@ -1,0 +1,22 @@
+package dev.holdfast.view;
+
+/**
+ * What a PersistentVolume and its storage system say about whether the volume's data is still
+ * wanted. A deletionTimestamp on the PersistentVolume says nothing: with the reclaim policy {@code
+ * Retain}, the data outlives the object.
+ */
+public enum VolumeRetention {
+    /** Somebody may need the data. */
+    KEPT,
+    /** The PersistentVolume is Available, and has no {@code claimRef}. */
+    AVAILABLE,
+    /** The PersistentVolume is Released, and has the reclaim policy {@code Delete}. */
+    RELEASED_FOR_DELETION,
+    /** The storage system is deleting the volume. */
+    BEING_DELETED,
+    /**
+     * The storage system has other objects, and none for this volume. The volume may have been
+     * deleted there, or a dump may lack it.
+     */
+    NOT_IN_STORAGE
+}
