@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -110,6 +111,22 @@ final class FlakyApiServer implements AutoCloseable {
                                                                     + object.at("/metadata/name")
                                                                             .asString()))
                                     .toList()));
+        }
+        List<Map<String, String>> kinds =
+                cluster.objects().stream()
+                        .filter(object ->
+                                path.equals("/apis/" + object.path("apiVersion").asString("")))
+                        .map(object ->
+                                Map.of(
+                                        "kind",
+                                        object.path("kind").asString(),
+                                        "name",
+                                        object.path("kind").asString()))
+                        .distinct()
+                        .toList();
+        if (!kinds.isEmpty()) {
+            return Optional.of(
+                    Map.of("kind", "APIResourceList", "apiVersion", "v1", "resources", kinds));
         }
         String group = path.substring(path.lastIndexOf('/') + 1) + "/";
         return cluster.objects().stream()

@@ -56,6 +56,9 @@ final class ProofLawTest {
         // In rwx-0-other-behind the other copy has all writes, and only cannot be promoted.
         clusters.removeIf(
                 cluster -> !cluster.name().matches("(longhorn|linstor)/(?!rwx-0-other-behind).*"));
+        // Until a drain records the doubtful replica, only the wiped one tells of it (a limit in
+        // drain.md). The law is checked for the same state with that record.
+        clusters.removeIf(cluster -> cluster.name().equals("longhorn/filled-from-wiped.yaml"));
         clusters.add(
                 new Recorded(
                         "portworx",
