@@ -1,13 +1,11 @@
 package dev.holdfast.admission;
 
-import dev.holdfast.placement.Placement;
-import dev.holdfast.policy.DataLocality;
+import dev.holdfast.placement.PinnedMembers;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DomainLabels;
-import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Schedulers;
@@ -16,8 +14,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.stream.IntStream;
 
 /**
  * Lists the edits that make a new pod a member of a policy, as far as its {@link EditScope} allows
@@ -43,8 +39,8 @@ record MemberEdits(ClusterView view, PolicyMembers policy, Schedulers schedulers
                 edits.add(PodEdits.domainVariable(domain, source));
             }
         }
-        if (scope.allows(EditScope.ALL) && needsLocalCopy(firstRole(member))) {
-            edits.add(PodEdits.nodeAffinity(dataNodes(member)));
+        if (scope.allows(EditScope.ALL)) {
+            edits.add(PodEdits.nodeAffinity(PinnedMembers.nodes(view, member)));
         }
         if (StatefulSetState.parks(view, pod)) {
             edits.add(PodEdits.label(WellKnown.PARKED, "true"));
@@ -72,19 +68,5 @@ record MemberEdits(ClusterView view, PolicyMembers policy, Schedulers schedulers
 
     private Role firstRole(PodState member) {
         return policy.firstRoleOf(member, policy.roles().getFirst().role());
-    }
-
-    private boolean needsLocalCopy(Role role) {
-        return policy.isEnforced()
-                && !role.onlyWarns()
-                && role.dataLocality().mode() == DataLocality.Mode.Required;
-    }
-
-    private List<String> dataNodes(PodState member) {
-        return IntStream.of(Placement.dataNodes(view, member))
-                .mapToObj(view::node)
-                .filter(Objects::nonNull)
-                .map(NodeState::name)
-                .toList();
     }
 }

@@ -79,9 +79,25 @@ public final class NodeFit {
     /** The first reason against a node; empty when the pod can start there. */
     public Optional<Obstacle> obstacle(PodState pod, NodeState node) {
         return staticObstacle(view, pod, node)
-                .map(kind -> Obstacle.of(kind, ""))
+                .map(kind -> Obstacle.of(kind, kind == Kind.Taint ? passingTaint(pod, node) : ""))
                 .or(() -> of(pod).obstacle(node))
                 .or(() -> tooLittle(pod, node));
+    }
+
+    /**
+     * Returns the key of a taint that keeps the pod away; empty unless all such taints go by
+     * themselves.
+     */
+    private static String passingTaint(PodState pod, NodeState node) {
+        List<NodeState.Taint> against =
+                node.taints().stream()
+                        .filter(taint ->
+                                !taint.effect().equals("PreferNoSchedule")
+                                        && !pod.constraints().tolerates(List.of(taint)))
+                        .toList();
+        return against.stream().allMatch(NodeState.Taint::goesByItself)
+                ? against.getFirst().key()
+                : "";
     }
 
     private PodFit of(PodState pod) {

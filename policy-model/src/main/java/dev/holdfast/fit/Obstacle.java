@@ -1,5 +1,6 @@
 package dev.holdfast.fit;
 
+import dev.holdfast.policy.document.Printable;
 import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.view.NodeAffinity;
 import java.util.Optional;
@@ -40,7 +41,7 @@ public record Obstacle(
         TopologySpread,
         /** The node has less than the pod asks for. */
         TooSmall,
-        /** A taint that the pod does not tolerate. */
+        /** A taint that the pod does not tolerate. The subject is its key if it goes by itself. */
         Taint,
         /** The pod's nodeSelector or required node affinity. */
         NodeAffinity,
@@ -116,7 +117,11 @@ public record Obstacle(
                             + ", or ask for a smaller volume";
             case VolumeUnavailable -> "make the volume of claim " + subject + " available";
             case TooSmall -> "ask for less " + subject;
-            case Taint -> "remove the taint of " + node + ", or tolerate it in the pod template";
+            case Taint ->
+                    subject.isEmpty()
+                            ? "remove the taint of " + node + ", or tolerate it in the pod template"
+                            : "wait until %s has lost the temporary taint %s"
+                                    .formatted(node, Printable.escape(subject));
             case NodeAffinity ->
                     "let the nodeSelector or node affinity of the pod template allow " + node;
             case Volume -> "add a node where its volumes are";

@@ -1,5 +1,6 @@
 package dev.holdfast.move;
 
+import dev.holdfast.fit.Successor;
 import dev.holdfast.move.MemberGroups.Group;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.UsableNodes;
@@ -61,7 +62,7 @@ final class MoveGain {
                 view.policiesOf(pod).stream().map(its -> view.classes(its.policy())).toList();
         BitSet occupied = occupied();
         Map<List<Integer>, Boolean> free = new HashMap<>();
-        for (int id : view.matching(pod.constraints().affinity())) {
+        for (int id : view.matching(Successor.of(view, pod).constraints().affinity())) {
             @Nullable NodeState node = view.node(id);
             work.add(5);
             if (node == null

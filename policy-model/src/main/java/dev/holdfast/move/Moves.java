@@ -3,6 +3,7 @@ package dev.holdfast.move;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.NodeDrain;
+import dev.holdfast.fit.Successor;
 import dev.holdfast.move.StayReason.Cause;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
@@ -179,7 +180,7 @@ public final class Moves {
         if (!VolumeInUse.of(view, pod).isEmpty()) {
             return stay(pod, Cause.VOLUME_IN_USE, better);
         }
-        PodState next = pod.madeAnew();
+        PodState next = Successor.of(view, pod);
         PlacementDecision decision =
                 Placement.decide(view.apply(new Change.PodPut(next)), next, now);
         List<NodeState> allowed =
@@ -208,7 +209,7 @@ public final class Moves {
         if (!eviction.outages().isEmpty()) {
             return stay(pod, Cause.OUTAGE, wanted);
         }
-        PodState next = pod.madeAnew();
+        PodState next = Successor.of(view, pod);
         List<NodeState> to = wanted.stream().filter(node -> takes(next, node)).toList();
         if (to.isEmpty()) {
             return stay(pod, Cause.NO_ROOM, wanted);

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Occupant;
+import dev.holdfast.fit.Successor;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.replica.UsableNodes;
@@ -67,7 +68,7 @@ public final class Descheduling {
     public static Optional<Descheduling> of(
             ClusterView view, PodState pod, String plugin, Instant now) {
         @Nullable NodeState home = pod.node().map(view::node).orElse(null);
-        PodState successor = ListedNodes.successorOf(view, pod);
+        PodState successor = Successor.of(view, pod);
 
         // The descheduler applies the zone constraints of the other members to this member, too.
         boolean cannotSpread =

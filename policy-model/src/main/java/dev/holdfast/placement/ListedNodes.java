@@ -5,10 +5,8 @@ import static java.util.Objects.requireNonNull;
 import dev.holdfast.fit.Occupant;
 import dev.holdfast.fit.SingleNodeFit;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.SchedulingConstraints;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,26 +23,6 @@ final class ListedNodes {
     ListedNodes(ClusterView view, Map<String, List<Occupant>> podsByNode) {
         this.view = view;
         this.podsByNode = new HashMap<>(podsByNode);
-    }
-
-    /**
-     * Returns the pod that replaces an evicted pod. It lacks the node affinity that admission wrote
-     * for the copies of that time.
-     */
-    static PodState successorOf(ClusterView view, PodState pod) {
-        NodeAffinity own = pod.constraints().affinity();
-        boolean pinned = own.terms().stream().anyMatch(term -> !term.fields().isEmpty());
-        NodeAffinity affinity =
-                pod.owner()
-                        .map(owner -> view.owner(pod.namespace(), owner.name()))
-                        .filter(set -> pinned && set.owns(pod))
-                        .map(set -> set.template().constraints().affinity())
-                        .orElse(own);
-        return pod.madeAnew()
-                .with(next ->
-                        next.constraints =
-                                new SchedulingConstraints(
-                                        affinity, pod.constraints().tolerations()));
     }
 
     /** Whether a pod fits on a node, if need be by preempting pods that no policy protects. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Occupant;
+import dev.holdfast.fit.Successor;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.replica.DataVolume;
@@ -81,7 +82,7 @@ public final class RoomBesideCopies {
 
     private List<NodeState> otherCopyNodes(PodState leaving) {
         List<DataVolume> required = requiredVolumes(view, leaving);
-        PodState successor = ListedNodes.successorOf(view, leaving);
+        PodState successor = Successor.of(view, leaving);
         return CurrentCopies.of(view, required).common().stream()
                 .map(id -> requireNonNull(view.node(id)))
                 .filter(node ->

@@ -7,6 +7,7 @@ import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Schedulers;
+import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.StorkKey;
 import dev.holdfast.view.VolumeState;
 import java.util.HashMap;
@@ -71,9 +72,8 @@ public final class PodLocality {
         boolean outdated =
                 pod.node().isPresent()
                         && view.locality(pod.namespace()).equals(Optional.of(Mode.Required))
-                        && pod.owner()
-                                .map(owner -> view.owner(pod.namespace(), owner.name()))
-                                .filter(set -> set.owns(pod) && label(set.template()).isEmpty())
+                        && StatefulSetState.of(view, pod)
+                                .filter(set -> label(set.template()).isEmpty())
                                 .isPresent();
         return outdated
                 ? pod.with(next -> {

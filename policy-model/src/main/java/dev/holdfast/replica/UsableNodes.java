@@ -177,7 +177,7 @@ public final class UsableNodes {
     static int[] forRestart(RoleContext role, PodState pod, Assume assume) {
         List<DataVolume> local = PodLocality.required(role.view(), role.firstRole(pod), pod);
         List<NodeAffinity> affinities = new ArrayList<>(volumeAffinities(role.view(), pod));
-        affinities.add(pod.constraints().affinity());
+        affinities.add(DataPins.without(role.view(), pod).constraints().affinity());
         Set<String> drivers = drivers(role.view(), pod);
         NodeClasses classes = role.view().classes(role.policy().policy());
         return matching(

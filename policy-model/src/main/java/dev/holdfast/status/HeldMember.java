@@ -1,7 +1,9 @@
 package dev.holdfast.status;
 
 import dev.holdfast.fit.NodeFit;
+import dev.holdfast.fit.Successor;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.replica.DataPins;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.GroupBounds;
 import dev.holdfast.replica.RoleContext;
@@ -75,8 +77,13 @@ enum HeldMember {
     }
 
     private static boolean hasOtherNode(ClusterView view, PodState pod) {
-        return Arrays.stream(view.matching(pod.constraints().affinity()))
+        PodState next = Successor.of(view, pod);
+        boolean pinned = !DataPins.of(view, pod).isEmpty();
+        return Arrays.stream(view.matching(next.constraints().affinity()))
                 .mapToObj(id -> view.node(id))
-                .anyMatch(node -> node != null && NodeFit.admits(view, pod, node));
+                .anyMatch(node ->
+                        node != null
+                                && NodeFit.admits(view, next, node)
+                                && (!pinned || DataDistance.isBeside(view, pod, node)));
     }
 }

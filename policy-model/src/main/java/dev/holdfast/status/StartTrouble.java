@@ -1,13 +1,13 @@
 package dev.holdfast.status;
 
 import dev.holdfast.fit.Obstacle;
+import dev.holdfast.fit.Successor;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import java.time.Instant;
@@ -91,20 +91,13 @@ public record StartTrouble(Kind kind, PodState pod, String claim, String subject
                         && !pod.claims().isEmpty()
                         && DataVolume.allOf(view, pod).stream()
                                 .noneMatch(data -> data.goesWith(pod));
-        String revision = pod.labels().getOrDefault("controller-revision-hash", "");
+
         return (pod.isPending()
                         || pod.starting()
                         || pod.past() == PodState.Past.NEVER_READY
                         || crashes)
                 && !pod.terminating()
-                && !revision.isEmpty()
-                && pod.isOwnedBy("StatefulSet")
-                && view.listed()
-                        .about(
-                                ListedFact.SetStatus.class,
-                                pod.namespace() + "/" + pod.owner().orElseThrow().name())
-                        .anyMatch(set ->
-                                !set.revision().isEmpty() && !set.revision().equals(revision));
+                && Successor.newerRevision(view, pod).isPresent();
     }
 
     /** What it has against every node; empty if another node may help. */
@@ -217,14 +210,6 @@ public record StartTrouble(Kind kind, PodState pod, String claim, String subject
      * The pod whose nodes are of interest: that of the new template, if this one has an old one.
      */
     public PodState next(ClusterView view) {
-        return pod.owner()
-                .filter(_ -> kind == Kind.OLD_TEMPLATE)
-                .map(owner -> view.owner(pod.namespace(), owner.name()))
-                .map(set ->
-                        pod.with(next -> {
-                            next.needs = set.template().needs();
-                            next.constraints = set.template().constraints();
-                        }))
-                .orElse(pod);
+        return kind == Kind.OLD_TEMPLATE ? Successor.of(view, pod) : pod;
     }
 }

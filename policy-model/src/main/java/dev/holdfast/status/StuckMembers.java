@@ -72,8 +72,8 @@ public final class StuckMembers {
         }
         ClusterView without = view;
         for (PodState pod : stuck) {
-            // No node has that name, so the pod starts nowhere.
-            without = without.apply(new Change.PodPut(pod.pinnedTo("")));
+
+            without = without.apply(new Change.PodPut(pod.withoutNodes()));
         }
         List<Goal> asked = own.stream().map(GoalReport::goal).toList();
         List<GoalReport> left =

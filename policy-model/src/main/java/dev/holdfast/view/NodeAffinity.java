@@ -16,6 +16,9 @@ public record NodeAffinity(List<Term> terms) {
     /** Every node matches. */
     public static final NodeAffinity ANYWHERE = new NodeAffinity(List.of());
 
+    /** No node matches. */
+    static final NodeAffinity NOWHERE = new NodeAffinity(List.of(new Term(List.of(), List.of())));
+
     /** The only field of a node that a term may ask for. */
     static final String NAME = "metadata.name";
 

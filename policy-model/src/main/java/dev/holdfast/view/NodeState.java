@@ -319,28 +319,26 @@ public record NodeState(
         private static final Set<String> CHOSEN =
                 Set.of("karpenter.sh/disrupted", "karpenter.sh/disruption", TO_BE_DELETED);
 
-        /** Keys of nodes that start, drain or vanish: by how they begin, and by how they end. */
-        private static final List<String> PASSING =
-                List.of(
-                        "node.kubernetes.io/",
-                        "node.cloudprovider.kubernetes.io/",
-                        "node.cilium.io/",
-                        "karpenter.sh/",
-                        "ToBeDeletedBy",
-                        "DeletionCandidateOf");
-
-        private static final List<String> PASSING_ENDS =
-                List.of("/agent-not-ready", "/uninitialized", "/disrupted", "/startup");
-
+        /** Whether the key is one that a program sets while the node starts. */
         private boolean isOfStart() {
-            return !CHOSEN.contains(key) && PASSING_ENDS.stream().anyMatch(key::endsWith);
+            return !CHOSEN.contains(key) && PassingTaints.isOfStart(key);
         }
 
-        /** Whether it keeps pods away for good, and not only while the node starts or drains. */
+        /**
+         * Whether it keeps pods away for good, and not only while the node starts, drains or is
+         * maintained.
+         */
         public boolean lasts() {
             return (effect.equals("NoSchedule") || effect.equals("NoExecute"))
-                    && PASSING.stream().noneMatch(key::startsWith)
-                    && PASSING_ENDS.stream().noneMatch(key::endsWith);
+                    && !PassingTaints.has(key);
+        }
+
+        /**
+         * Whether the program that has set it will remove it, or the node. A person sets {@link
+         * #OUT_OF_SERVICE}.
+         */
+        public boolean goesByItself() {
+            return PassingTaints.has(key) && !key.equals(OUT_OF_SERVICE);
         }
     }
 }

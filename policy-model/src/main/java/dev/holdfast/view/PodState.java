@@ -189,7 +189,7 @@ public record PodState(
         });
     }
 
-    /** The pod that its controller makes in its place, which waits for a node. */
+    /** This pod as it was created, before it had a node. */
     public PodState madeAnew() {
         return with(pod -> {
             pod.node = Optional.empty();
@@ -199,6 +199,12 @@ public record PodState(
             pod.created = 0;
             pod.unreadySince = 0;
         });
+    }
+
+    /** This pod without the label {@link WellKnown#PARKED}. */
+    public PodState withoutParkedLabel() {
+        Map<String, String> rest = new HashMap<>(labels);
+        return rest.remove(WellKnown.PARKED) == null ? this : with(pod -> pod.labels = rest);
     }
 
     /** This pod, which may run on one node only. */
@@ -219,6 +225,13 @@ public record PodState(
                         new SchedulingConstraints(
                                 terms.isEmpty() ? pin : new NodeAffinity(terms),
                                 constraints.tolerations()));
+    }
+
+    /** This pod, which may run on no node. */
+    public PodState withoutNodes() {
+        return with(pod ->
+                pod.constraints =
+                        new SchedulingConstraints(NodeAffinity.NOWHERE, constraints.tolerations()));
     }
 
     /**

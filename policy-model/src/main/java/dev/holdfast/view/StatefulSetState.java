@@ -60,6 +60,13 @@ public record StatefulSetState(
                 true);
     }
 
+    /** Returns the StatefulSet that controls a pod, if the view has it. */
+    public static Optional<StatefulSetState> of(ClusterView view, PodState pod) {
+        return pod.owner()
+                .map(owner -> view.owner(pod.namespace(), owner.name()))
+                .filter(set -> set.owns(pod));
+    }
+
     /** Whether the StatefulSet of a pod says that this member is to stay away. */
     public static boolean parks(ClusterView view, PodState pod) {
         if (pod.ordinal().isEmpty()) {

@@ -2,8 +2,10 @@ package dev.holdfast.whatif;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.holdfast.fit.LimitRanges;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Obstacle;
+import dev.holdfast.fit.PodAdmission;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.Volume;
 import dev.holdfast.reason.Kubectl;
@@ -108,7 +110,18 @@ record PodFixes(ClusterView view, NodeFit room, PodState pod, Instant now) {
                                                             .toList(),
                                                     node.allocatable()))));
             case Taint ->
-                    Stream.of(new Step(usual, with(ready(node, List.of(), node.allocatable()))));
+                    Stream.of(
+                            new Step(
+                                    usual,
+                                    with(
+                                            ready(
+                                                    node,
+                                                    node.taints().stream()
+                                                            .filter(taint ->
+                                                                    obstacle.subject().isEmpty()
+                                                                            && taint.goesByItself())
+                                                            .toList(),
+                                                    node.allocatable()))));
             case Full, TooSmall -> withRoom(obstacle, node);
             case NodeAffinity ->
                     Stream.of(

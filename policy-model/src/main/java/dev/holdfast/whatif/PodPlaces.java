@@ -3,6 +3,7 @@ package dev.holdfast.whatif;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Obstacle;
 import dev.holdfast.fit.Obstacle.Kind;
+import dev.holdfast.fit.Successor;
 import dev.holdfast.placement.LocalityLimits;
 import dev.holdfast.placement.LocalityScorer;
 import dev.holdfast.placement.NodeFilter;
@@ -11,7 +12,7 @@ import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ToDo;
-import dev.holdfast.replica.PodLocality;
+import dev.holdfast.replica.DataPins;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.view.Change;
@@ -33,8 +34,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * On which nodes a pod may run: Kubernetes must have nothing against the node ({@link NodeFit}),
  * and the pod's policies must allow it ({@link Placement}). {@code why}, {@code plan}, {@code
- * drain-check} and the advice all ask here. A pod that has a node is taken as recreated. For one
- * thread, and only until the room changes.
+ * drain-check} and the advice all ask here. A pod that has a node stands for its {@link Successor},
+ * and a pending pod's {@linkplain DataPins pins} do not count. For one thread, and only until the
+ * room changes.
  */
 public final class PodPlaces {
     private final ClusterView view;
@@ -133,8 +135,8 @@ public final class PodPlaces {
     public static PodPlaces of(ClusterView view, NodeFit room, PodState pod, Instant now) {
         PodState waiting =
                 pod.isPending()
-                        ? pod.reservedOn(Optional.empty())
-                        : WhatIf.waiting(PodLocality.relabelled(view, pod));
+                        ? DataPins.without(view, pod).reservedOn(Optional.empty())
+                        : Successor.of(view, pod);
         boolean known = waiting.equals(view.pod(pod.namespace(), pod.name()));
         ClusterView with = known ? view : view.apply(new Change.PodPut(waiting));
         return new PodPlaces(

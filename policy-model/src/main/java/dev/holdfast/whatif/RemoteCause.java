@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Obstacle;
+import dev.holdfast.fit.Successor;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.placement.Preference;
@@ -51,7 +52,7 @@ public record RemoteCause(Kind kind, String subject, Optional<Obstacle> obstacle
 
     /** What speaks against each node with the copies of a bound pod. It looks at no other node. */
     public static List<RemoteCause> ofCopies(ClusterView view, PodState pod, Instant now) {
-        PodState next = WhatIf.waiting(pod);
+        PodState next = Successor.of(view, pod);
         ClusterView with = view.apply(new Change.PodPut(next));
         List<RemoteCause> causes =
                 DataVolume.allOf(view, pod).stream()
@@ -61,18 +62,23 @@ public record RemoteCause(Kind kind, String subject, Optional<Obstacle> obstacle
                         .distinct()
                         .mapToObj(id -> requireNonNull(view.node(id)))
                         .filter(node -> DataDistance.isBeside(view, pod, node))
-                        .map(node -> against(view, pod, Placement.decide(with, next, now), node))
+                        .map(node ->
+                                against(view, pod, next, Placement.decide(with, next, now), node))
                         .toList();
         return causes.isEmpty() ? List.of(of(Kind.NO_CURRENT_COPY, "")) : causes;
     }
 
     private static RemoteCause against(
-            ClusterView view, PodState pod, PlacementDecision decision, NodeState node) {
+            ClusterView view,
+            PodState pod,
+            PodState next,
+            PlacementDecision decision,
+            NodeState node) {
         Optional<Obstacle> obstacle =
                 VolumeInUse.of(view, pod).stream()
                         .findFirst()
                         .map(used -> Obstacle.of(Obstacle.Kind.VolumeInUse, used.user().name()))
-                        .or(() -> new NodeFit(view).obstacle(pod, node));
+                        .or(() -> new NodeFit(view).obstacle(next, node));
         if (obstacle.isPresent()) {
             return new RemoteCause(Kind.OBSTACLE, node.name(), obstacle);
         }

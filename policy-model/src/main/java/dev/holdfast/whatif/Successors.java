@@ -6,17 +6,17 @@ import dev.holdfast.eviction.AcceptedPauses;
 import dev.holdfast.eviction.NodeDrain;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Obstacle;
+import dev.holdfast.fit.Successor;
+import dev.holdfast.placement.PinnedMembers;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.RiskRemedy;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.StatefulSetState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -80,16 +80,15 @@ public final class Successors {
     /** Returns why a bound pod's successor would stay Pending although its node is back. */
     public Optional<Reason> staysPending(PodState pod) {
         @Nullable NodeState home = pod.node().map(view::node).orElse(null);
-        if (home == null
-                || !exists(pod)
-                || NodeDrain.leaves(pod)
-                || pod.terminating()
-                || (!dependsOnOtherPods(pod) && NodeFit.admits(view, pod, home))) {
+        if (home == null || !exists(pod) || NodeDrain.leaves(pod) || pod.terminating()) {
+            return Optional.empty();
+        }
+        PodState next = Successor.of(view, pod);
+        if (!dependsOnOtherPods(next) && NodeFit.admits(view, next, home)) {
             return Optional.empty();
         }
         settlePendingPods(pod.namespace());
-        return excludingRule(pod, home)
-                .flatMap(_ -> excludingRule(successorOf(pod), home))
+        return excludingRule(next, home)
                 .map(rule ->
                         Reason.of(
                                 ReasonCode.STAYS_PENDING,
@@ -126,34 +125,17 @@ public final class Successors {
         }
     }
 
-    /** The template of a StatefulSet may have been corrected since the pod was made. */
-    private PodState successorOf(PodState pod) {
-        @Nullable String revision = pod.labels().get("controller-revision-hash");
-        return pod.owner()
-                .filter(_ -> revision != null && pod.isOwnedBy("StatefulSet"))
-                .filter(owner ->
-                        view.listed()
-                                .about(
-                                        ListedFact.SetStatus.class,
-                                        pod.namespace() + "/" + owner.name())
-                                .noneMatch(status -> status.revision().equals(revision)))
-                .map(owner -> view.owner(pod.namespace(), owner.name()))
-                .map(StatefulSetState::template)
-                .map(template ->
-                        pod.with(next -> {
-                            next.needs = template.needs();
-                            next.constraints = template.constraints();
-                        }))
-                .orElse(pod);
-    }
-
     private boolean getsAnotherNode(PodState pod, Obstacle atHome) {
         boolean autoscaled = getsNewNode.test(pod);
         boolean newNodeHelps =
                 atHome.kind() == Obstacle.Kind.Taint
                         || (pod.claims().isEmpty() && atHome.kind() != Obstacle.Kind.PodAffinity);
+        List<String> pins =
+                pod.isOwnedBy("StatefulSet") ? PinnedMembers.nodes(view, pod) : List.of();
         return (autoscaled && newNodeHelps)
-                || view.nodes().stream().anyMatch(node -> takes(node, pod, autoscaled));
+                || view.nodes().stream()
+                        .filter(node -> pins.isEmpty() || pins.contains(node.name()))
+                        .anyMatch(node -> takes(node, pod, autoscaled));
     }
 
     private boolean takes(NodeState node, PodState pod, boolean autoscaled) {
@@ -179,7 +161,7 @@ public final class Successors {
         room.settle(byMembership.getOrDefault(false, List.of()), after.nodes());
         List<String> stranded = new ArrayList<>();
         for (PodState member : byMembership.getOrDefault(true, List.of())) {
-            PodState waiting = WhatIf.waiting(member);
+            PodState waiting = Successor.of(view, member);
             Optional<NodeState> next = PodPlaces.of(after, room, waiting, now).likely();
             if (next.isPresent()) {
                 room.take(waiting, next.get());

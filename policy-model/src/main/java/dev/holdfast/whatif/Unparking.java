@@ -25,7 +25,7 @@ public record Unparking(PodState pod, Optional<String> command, List<Change> cha
 
     /** For a member that {@link PodState#isParked is parked}. */
     public static Unparking of(ClusterView view, PodState parked) {
-        PodState pod = WhatIf.withoutParkedLabel(parked);
+        PodState pod = parked.withoutParkedLabel();
         Change put = new Change.PodPut(pod);
         String name = pod.owner().map(PodState.Owner::name).orElse("");
         @Nullable StatefulSetState owner = view.owner(pod.namespace(), name);

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.fit.NodeFit;
+import dev.holdfast.fit.Successor;
 import dev.holdfast.policy.DataLocality;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.PodLocality;
@@ -98,7 +99,8 @@ public sealed interface WayHome {
 
     private static boolean goesHomeWith(
             ClusterView view, PodState pod, PodState other, Instant now) {
-        return nextNode(view.apply(new Change.PodPut(WhatIf.waiting(other))), pod, now).isPresent();
+        return nextNode(view.apply(new Change.PodPut(Successor.of(view, other))), pod, now)
+                .isPresent();
     }
 
     /** Whether Holdfast would place a pod's successor only with a label on its namespace. */

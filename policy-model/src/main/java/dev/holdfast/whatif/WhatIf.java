@@ -2,9 +2,9 @@ package dev.holdfast.whatif;
 
 import dev.holdfast.eviction.NodeDrain;
 import dev.holdfast.eviction.ScaleDown;
+import dev.holdfast.fit.Successor;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Domain;
-import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
@@ -16,9 +16,7 @@ import dev.holdfast.view.Topology;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -117,7 +115,7 @@ public final class WhatIf {
             after = after.apply(new Change.NodePut(node.cordoned()));
         }
         for (PodState pod : leaving(view, nodes)) {
-            after = after.apply(new Change.PodPut(waiting(pod)));
+            after = after.apply(new Change.PodPut(Successor.of(view, pod)));
         }
         return after;
     }
@@ -167,20 +165,6 @@ public final class WhatIf {
                         node.allocatable(),
                         node.storageDown())
                 .with(node.missing());
-    }
-
-    static PodState withoutParkedLabel(PodState pod) {
-        Map<String, String> labels = new HashMap<>(pod.labels());
-        return labels.remove(WellKnown.PARKED) == null
-                ? pod
-                : pod.with(fields -> fields.labels = labels);
-    }
-
-    /** The pod as if it had just been recreated. */
-    public static PodState waiting(PodState pod) {
-        // Anybody may put the label on a pod that runs; the next pod does not have it.
-        PodState next = pod.isParked() ? pod : withoutParkedLabel(pod);
-        return next.madeAnew();
     }
 
     /**

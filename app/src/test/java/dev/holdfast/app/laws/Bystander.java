@@ -15,7 +15,6 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Software;
 import dev.holdfast.view.StatefulSetState;
-import dev.holdfast.whatif.WhatIf;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -130,7 +129,7 @@ public enum Bystander {
      * of the nodes.
      */
     private static List<String> places(ClusterView view, PodState pod, Instant now) {
-        PodState next = WhatIf.waiting(pod);
+        PodState next = pod.madeAnew();
         PlacementDecision decision =
                 Placement.decide(view.apply(new Change.PodPut(next)), next, now);
         byte[] scores = Answers.scores(view, decision);

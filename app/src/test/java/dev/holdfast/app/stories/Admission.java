@@ -36,6 +36,15 @@ final class Admission {
         tree.putObject("metadata")
                 .put("name", pod.name())
                 .set("labels", JSON.valueToTree(pod.labels()));
+        pod.owner()
+                .ifPresent(owner ->
+                        tree.withObjectProperty("metadata")
+                                .putArray("ownerReferences")
+                                .addObject()
+                                .put("apiVersion", "apps/v1")
+                                .put("kind", owner.kind())
+                                .put("name", owner.name())
+                                .put("controller", true));
         tree.putObject("spec").putArray("containers").addObject().put("name", "db");
         var webhook =
                 new PodWebhook(

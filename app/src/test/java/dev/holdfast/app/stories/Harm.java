@@ -27,6 +27,10 @@ final class Harm extends AssertionError {
          * Without a policy, the label Required allows only such nodes, and Preferred allows all.
          */
         LABEL_HOLDS,
+        /** No member stays Pending because of the node affinity that admission wrote. */
+        FOLLOWS_DATA,
+        /** A pod's replacement may use the nodes that why or move has predicted, and no others. */
+        SAME_NODES,
         /** A restart that is said to bring a pod home leads to such a node. */
         COMES_HOME,
         /**

@@ -124,6 +124,7 @@ record Promises(World world) {
         oneAnswer(questions);
         if (world.storage.isPresent()) {
             new StoragePromises(world, world.storage.get()).ofEachNode(questions);
+            new Replacements(world).check(questions);
         }
         if (world.nodes().stream().allMatch(World::isOpen)) {
             boolean allRun = allWithDisksRun();

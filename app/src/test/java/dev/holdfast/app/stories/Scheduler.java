@@ -57,6 +57,19 @@ record Scheduler(World world) {
             return;
         }
         PlacementDecision decision = Placement.decide(world.view(), pod, world.now());
+        Random random = new Random(world.setting.seed() * 31 + pod.uid().hashCode());
+        List<Integer> allowed = new ArrayList<>(allowed(pod, decision));
+        Collections.shuffle(allowed, random);
+        if (random.nextBoolean()) {
+            allowed.sort((node, other) -> decision.scorer().compare(other, node));
+        }
+        if (!allowed.isEmpty()) {
+            bind(pod, requireNonNull(world.view().node(allowed.getFirst())));
+        }
+    }
+
+    /** The ids of the nodes that kube-scheduler and the extender leave a pending pod. */
+    List<Integer> allowed(PodState pod, PlacementDecision decision) {
         // Where Holdfast refuses nothing, a pod on a node without the driver would tell nothing.
         int[] ids =
                 offered(pod).stream()
@@ -70,20 +83,10 @@ record Scheduler(World world) {
         if (decision instanceof PlacementDecision.ScoresAndRefusals) {
             decision.objections().verdicts(ids, verdicts);
         }
-        Random random = new Random(world.setting.seed() * 31 + pod.uid().hashCode());
-        List<Integer> allowed =
-                new ArrayList<>(
-                        IntStream.range(0, ids.length)
-                                .filter(i -> verdicts[i] == NodeFilter.ALLOWED)
-                                .mapToObj(i -> ids[i])
-                                .toList());
-        Collections.shuffle(allowed, random);
-        if (random.nextBoolean()) {
-            allowed.sort((node, other) -> decision.scorer().compare(other, node));
-        }
-        if (!allowed.isEmpty()) {
-            bind(pod, requireNonNull(world.view().node(allowed.getFirst())));
-        }
+        return IntStream.range(0, ids.length)
+                .filter(i -> verdicts[i] == NodeFilter.ALLOWED)
+                .mapToObj(i -> ids[i])
+                .toList();
     }
 
     private void bind(PodState pod, NodeState node) throws IOException {

@@ -7,6 +7,7 @@ import dev.holdfast.app.stories.Harm.Promise;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.eviction.Eviction;
+import dev.holdfast.fit.Successor;
 import dev.holdfast.placement.NodeFilter;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
@@ -17,7 +18,6 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.whatif.WayHome;
-import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -137,7 +137,7 @@ record StoragePromises(World world, ReplicatedDisks disks) {
     }
 
     private void restart(ClusterView view, DataLocality.Mode mode, PodState pod) {
-        PodState next = WhatIf.waiting(pod);
+        PodState next = Successor.of(view, pod);
         PlacementDecision decision =
                 Placement.decide(view.apply(new Change.PodPut(next)), next, world.now());
         int[] ids = world.nodes().stream().mapToInt(node -> view.nodeId(node.name())).toArray();

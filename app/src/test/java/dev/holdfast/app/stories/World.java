@@ -3,12 +3,12 @@ package dev.holdfast.app.stories;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.app.oneanswer.ServiceFacts;
-import dev.holdfast.controller.member.StalePins;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.Verdict;
 import dev.holdfast.harness.longhorn.LonghornModel;
+import dev.holdfast.placement.PinnedMembers;
 import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.PolicySpec.Enforcement;
@@ -402,7 +402,9 @@ final class World {
                     .filter(pod -> sets.stream().anyMatch(set -> set.scalesAway(pod)))
                     .forEach(this::delete);
             storage.ifPresent(ReplicatedDisks::reconcile);
-            pods().stream().filter(pod -> StalePins.has(view, pod)).forEach(this::delete);
+            pods().stream()
+                    .filter(pod -> PinnedMembers.mustFollowData(view, pod))
+                    .forEach(this::delete);
             pods().forEach(this::start);
             if (leaderIsDue) {
                 view = withPolicies(view);

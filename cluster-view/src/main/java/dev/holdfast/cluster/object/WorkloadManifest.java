@@ -1,11 +1,11 @@
 package dev.holdfast.cluster.object;
 
+import dev.holdfast.fit.PodAdmission;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PlannedWorkload;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Software;
-import dev.holdfast.whatif.PodAdmission;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

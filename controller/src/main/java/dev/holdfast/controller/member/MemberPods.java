@@ -9,7 +9,6 @@ import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.PodState;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
@@ -85,23 +84,12 @@ final class MemberPods implements MemberReconciler.Writes {
     public void replace(PodState pod) {
         try {
             @Nullable Pod read = read(pod);
-            String statefulSet = pod.owner().map(PodState.Owner::name).orElse("");
-            @Nullable StatefulSet owner =
-                    client.apps()
-                            .statefulSets()
-                            .inNamespace(pod.namespace())
-                            .withName(statefulSet)
-                            .get();
-            if (read == null
-                    || owner == null
-                    || read.getSpec().getNodeName() != null
-                    || namesNodes(owner)) {
+            if (read == null || read.getSpec().getNodeName() != null) {
                 return;
             }
             LOG.atInfo()
                     .addKeyValue("pod", pod.key())
-                    .log(
-                            "the copies of its data have left the nodes that it waits for; it is recreated");
+                    .log("the nodes that it was pinned to are outdated; it is recreated");
             client.resource(read).lockResourceVersion().delete();
         } catch (KubernetesClientException e) {
             failed("replace", pod, e);
@@ -132,17 +120,6 @@ final class MemberPods implements MemberReconciler.Writes {
         } catch (KubernetesClientException e) {
             failed("unpark", pod, e);
         }
-    }
-
-    /** A pin of the template would be there again in the next pod. */
-    private static boolean namesNodes(StatefulSet owner) {
-        var affinity = owner.getSpec().getTemplate().getSpec().getAffinity();
-        var nodes = affinity == null ? null : affinity.getNodeAffinity();
-        var required =
-                nodes == null ? null : nodes.getRequiredDuringSchedulingIgnoredDuringExecution();
-        return required != null
-                && required.getNodeSelectorTerms().stream()
-                        .anyMatch(term -> !term.getMatchFields().isEmpty());
     }
 
     private @Nullable Pod read(PodState pod) {

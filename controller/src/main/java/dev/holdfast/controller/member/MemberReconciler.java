@@ -2,6 +2,7 @@ package dev.holdfast.controller.member;
 
 import dev.holdfast.controller.Reconciler;
 import dev.holdfast.eviction.Parking;
+import dev.holdfast.placement.PinnedMembers;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.ClusterView;
@@ -27,9 +28,9 @@ import java.util.function.Predicate;
 
 /**
  * Sets right what the pod webhook could not: members that it did not see get the label of their
- * policy and those of their domains, pods that are members no more lose it, and pods that wait for
- * nodes that their data has left are recreated. Members that somebody parked are evicted, and let
- * back when they are wanted.
+ * policy and those of their domains, pods that are members no more lose it, and pending pods whose
+ * pins keep them from a copy of their data are recreated. Members that somebody parked are evicted,
+ * and let back when they are wanted.
  */
 public final class MemberReconciler extends Reconciler {
     /** Between two reconciles of one namespace. */
@@ -37,9 +38,6 @@ public final class MemberReconciler extends Reconciler {
 
     /** Writes for one namespace. Then others have their turn. */
     static final int ROUND = 20;
-
-    /** A pod that was just made may have been pinned by an instance that saw the change later. */
-    static final Duration SETTLED = Duration.ofSeconds(30);
 
     /** What is written about members. */
     interface Writes {
@@ -71,6 +69,7 @@ public final class MemberReconciler extends Reconciler {
         void unpark(PodState pod);
     }
 
+    private final Repinning repinning = new Repinning();
     private final Writes pods;
     private final Predicate<String> hooked;
     private final InstantSource clock;
@@ -163,6 +162,9 @@ public final class MemberReconciler extends Reconciler {
             if (pod.terminating() || pod.finished()) {
                 continue;
             }
+            if (pod.node().isPresent()) {
+                repinning.bound(pod);
+            }
             if (!wanted.equals(has)) {
                 Map<String, String> domains =
                         wanted.isPresent() ? lackedDomains(view, pod) : Map.of();
@@ -175,10 +177,10 @@ public final class MemberReconciler extends Reconciler {
                 }
                 // Others may have to be back first.
                 waits = true;
-            } else if (StalePins.has(view, pod)) {
-                if (clock.instant().getEpochSecond() - pod.created() < SETTLED.toSeconds()) {
+            } else if (PinnedMembers.mustFollowData(view, pod)) {
+                if (!Repinning.isDue(pod, clock.instant())) {
                     waits = true;
-                } else {
+                } else if (repinning.mayDelete(view, pod)) {
                     due.add(() -> pods.replace(pod));
                 }
             } else if (has.isPresent()) {

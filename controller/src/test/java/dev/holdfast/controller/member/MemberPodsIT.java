@@ -22,12 +22,6 @@ import org.junit.jupiter.api.Test;
 
 /** What the API server gets about members. */
 final class MemberPodsIT {
-    private static final String PIN =
-            """
-            "affinity": {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution":
-             {"nodeSelectorTerms": [{"matchFields":
-              [{"key": "metadata.name", "operator": "In", "values": ["n-a"]}]}]}}}
-            """;
 
     private final List<String> writes = new CopyOnWriteArrayList<>();
     private final HttpServer server =
@@ -35,23 +29,13 @@ final class MemberPodsIT {
     private final KubernetesClient client;
     private final MemberPods pods;
     private volatile String labels = "{\"app\": \"db\", \"set\": \"db-0\"}";
-    private volatile String template = "";
+
     private volatile String node = "";
 
     MemberPodsIT() throws IOException {
         server.createContext(
                 "/api/v1/namespaces/db/pods/db-0", exchange -> answer(exchange, pod()));
-        server.createContext(
-                "/apis/apps/v1/namespaces/db/statefulsets/db",
-                exchange ->
-                        answer(
-                                exchange,
-                                """
-                                {"apiVersion": "apps/v1", "kind": "StatefulSet",
-                                 "metadata": {"namespace": "db", "name": "db"},
-                                 "spec": {"template": {"spec": {%s}}}}
-                                """
-                                        .formatted(template)));
+
         server.start();
         client =
                 new KubernetesClientBuilder()
@@ -145,10 +129,7 @@ final class MemberPodsIT {
     }
 
     @Test
-    void podThatIsBoundOrWhoseTemplateNamesItsNodesIsNotDeleted() {
-        template = PIN;
-        pods.replace(member());
-        template = "";
+    void podThatIsBoundIsNotDeleted() {
         node = "\"nodeName\": \"n-a\"";
         pods.replace(member());
 

@@ -7,6 +7,7 @@ import dev.holdfast.controller.Scene;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeAffinity;
@@ -19,9 +20,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Time is in seconds after the epoch. */
@@ -296,6 +299,7 @@ final class MemberReconcilerTest {
                         .with(fields -> {
                             fields.labels = Map.of("app", "db", WellKnown.POLICY, "db");
                             fields.created = 1000;
+                            fields.attempted = true;
                             fields.constraints =
                                     new SchedulingConstraints(
                                             new NodeAffinity(
@@ -305,33 +309,58 @@ final class MemberReconcilerTest {
                                             List.of());
                         });
         ClusterView view =
-                Scene.withMember(Scene.empty("Enforce", "Required"), "db-0", Optional.empty());
+                Scene.withMember(Scene.empty("Enforce", "Required"), "db-0", Optional.empty())
+                        .apply(
+                                new Change.StatefulSetPut(
+                                        SmallCluster.statefulSet(
+                                                "db", "db", 1, 0, Map.of("app", "db"))));
         return Scene.withCopies(view.apply(new Change.PodPut(pod)), "db-0", copies);
     }
 
     @Test
-    void memberWhoseDataHasLeftItsNodesIsMadeAnewOnceItIsSettled() {
-        ClusterView stale = pinned("n-a", "n-b");
+    void memberWhosePinsLackANodeWithItsDataIsRecreatedAfterAWait() {
+        ClusterView stale = pinned("n-a", "n-a", "n-b");
         lead(ClusterView.EMPTY, stale);
         assertThat(written).isEmpty();
 
-        seconds.addAndGet(MemberReconciler.SETTLED.toSeconds());
+        seconds.addAndGet(Repinning.SETTLED.toSeconds());
         members.lead(stale);
         assertThat(written).containsExactly("replaced db-0");
     }
 
     @Test
-    void memberKeepsItsPinsWhileAnyIsGoodOrNothingBetterIsKnown() {
-        seconds.addAndGet(MemberReconciler.SETTLED.toSeconds());
+    void memberKeepsItsPinsUnlessItIsUnschedulableAndMoreNodesAreKnown() {
+        seconds.addAndGet(Repinning.SETTLED.toSeconds());
         for (ClusterView view :
                 List.of(
-                        pinned("n-a", "n-a", "n-b"),
+                        changed(pinned("n-a", "n-b"), pod -> pod.attempted = false),
+                        changed(pinned("n-a", "n-b"), pod -> pod.reservedNode = Optional.of("n-a")),
+                        changed(pinned("n-a", "n-b"), pod -> pod.node = Optional.of("n-a")),
                         pinned("n-a"),
                         pinned("n-a", "n-b").apply(new Change.VolumeGone("pv-db-0")))) {
             lead(ClusterView.EMPTY, view);
             seconds.addAndGet(MemberReconciler.GAP.toSeconds());
         }
         assertThat(written).isEmpty();
+    }
+
+    @Test
+    void pinsThatComeBackEndTheDeletions() {
+        seconds.addAndGet(Repinning.SETTLED.toSeconds());
+        for (int i = 0; i < 10; i++) {
+            String uid = "pod-" + i;
+            lead(ClusterView.EMPTY, changed(pinned("n-a", "n-b"), pod -> pod.uid = uid));
+            seconds.addAndGet(MemberReconciler.GAP.toSeconds());
+        }
+        assertThat(written).hasSize(Repinning.MAX_PODS);
+
+        lead(ClusterView.EMPTY, pinned("n-a", "n-c"));
+        assertThat(written).as("after another copy").hasSize(Repinning.MAX_PODS + 1);
+    }
+
+    private static ClusterView changed(ClusterView view, Consumer<PodState.Fields> change) {
+        return view.apply(
+                new Change.PodPut(Objects.requireNonNull(view.pod("db", "db-0")).with(change)));
     }
 
     @Test

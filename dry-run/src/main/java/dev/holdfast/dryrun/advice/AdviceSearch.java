@@ -85,8 +85,7 @@ final class AdviceSearch {
                         .allMatch(one -> isCostly(one.steps()))) {
             // What a larger goal needs may be far too much for this one.
             Optional<AdviceTrial> cheaper =
-                    search(now, goal.index(), members::of)
-                            .filter(trial -> !isCostly(trial.steps()));
+                    cheapest(now, goal.index()).filter(trial -> !isCostly(trial.steps()));
             cheaper.ifPresent(_ -> found.clear());
             add(found, goal.index(), cheaper);
         }
@@ -125,33 +124,41 @@ final class AdviceSearch {
     }
 
     private static boolean isCostly(List<AdviceStep> steps) {
-        return steps.stream()
-                .anyMatch(step ->
-                        step.action() == AdviceStep.Action.Rebuild
-                                || step.action().kind() == Suggestion.Kind.AddNodes);
+        return empties(steps)
+                || steps.stream()
+                        .anyMatch(step -> step.action().kind() == Suggestion.Kind.AddNodes);
     }
 
     private void suggest(GoalReport goal, List<Suggestion> found) {
         int index = goal.index();
         boolean fails = goal.result() == Result.FAIL;
-        Optional<AdviceTrial> moved = fails ? search(now, index, members::of) : Optional.empty();
+        Optional<AdviceTrial> moved = fails ? cheapest(now, index) : Optional.empty();
         // A corrected policy is no advice where its other changes are enough.
-        add(found, index, corrected(index).filter(trial -> !hasAll(trial, moved)));
+        PolicyChanges.corrections(now, index)
+                .forEach(option ->
+                        add(
+                                found,
+                                index,
+                                enoughOrMoved(now.with(option), index)
+                                        .filter(trial -> !hasAll(trial, moved))));
         if (fails) {
-            add(found, index, moved);
-            if (found.isEmpty()) {
-                add(
-                        found,
-                        index,
-                        NewCopies.until(now, index, budget)
-                                .filter(trial -> isEnough(trial, index)));
-            }
+            // A node costs less than a member's data.
+            add(
+                    found,
+                    index,
+                    moved.filter(trial -> empties(trial.steps()))
+                            .flatMap(_ -> withNewNode(index, List.of(members::orCopied)))
+                            .or(() -> moved));
             // A new member is in no group of a report.
             if (found.isEmpty() && goal.reported().isEmpty()) {
                 add(found, index, search(now, index, added::of));
             }
             if (found.isEmpty()) {
-                add(found, index, withNewNode(index));
+                add(
+                        found,
+                        index,
+                        withNewNode(
+                                index, List.of(members::orCopied, members::orEmptied, added::of)));
             }
             if (found.isEmpty()) {
                 add(found, index, unpinned(index));
@@ -165,26 +172,33 @@ final class AdviceSearch {
         return of.isPresent() && trial.steps().containsAll(of.get().steps());
     }
 
-    /** With a policy that says more of the database, if need be with changes of members besides. */
-    private Optional<AdviceTrial> corrected(int goal) {
-        return PolicyChanges.corrections(now, goal)
-                .findFirst()
-                .map(now::with)
-                .flatMap(trial ->
-                        isEnough(trial, goal)
-                                ? Optional.of(trial)
-                                : search(trial, goal, members::of));
+    /** After another change, and if need be with changes of members besides. */
+    private Optional<AdviceTrial> enoughOrMoved(AdviceTrial trial, int goal) {
+        return isEnough(trial, goal) ? Optional.of(trial) : cheapest(trial, goal);
+    }
+
+    /** With restarts; else with further copies; else with both; and last with an emptied member. */
+    private Optional<AdviceTrial> cheapest(AdviceTrial start, int goal) {
+        return search(start, goal, members::of)
+                .or(() ->
+                        NewCopies.until(start, goal, budget).filter(trial -> isEnough(trial, goal)))
+                .or(() -> search(start, goal, members::orCopied))
+                .or(() -> search(start, goal, members::orEmptied));
+    }
+
+    private static boolean empties(List<AdviceStep> steps) {
+        return steps.stream().anyMatch(step -> step.action() == AdviceStep.Action.Rebuild);
     }
 
     /** A node helps only if a member then uses it, or can fail over to it. */
-    private Optional<AdviceTrial> withNewNode(int goal) {
+    private Optional<AdviceTrial> withNewNode(int goal, List<Changes> kinds) {
         Iterator<Option> nodes = NewNode.options(now).iterator();
         while (budget.take() && nodes.hasNext()) {
             AdviceTrial larger = now.with(nodes.next());
             if (now.goals().get(goal).goal().afterFailover() && isEnough(larger, goal)) {
                 return Optional.of(larger);
             }
-            for (Changes kind : List.<Changes>of(members::of, added::of)) {
+            for (Changes kind : kinds) {
                 Optional<AdviceTrial> used = search(larger, goal, kind).filter(NewNode::isUsed);
                 if (used.isPresent()) {
                     return used;
@@ -199,10 +213,7 @@ final class AdviceSearch {
         return NodeConstraints.options(now)
                 .takeWhile(_ -> budget.take())
                 .map(now::with)
-                .flatMap(trial ->
-                        isEnough(trial, goal)
-                                ? Stream.of(trial)
-                                : search(trial, goal, members::of).stream())
+                .flatMap(trial -> enoughOrMoved(trial, goal).stream())
                 .findFirst();
     }
 

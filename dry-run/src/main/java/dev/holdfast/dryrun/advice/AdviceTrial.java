@@ -8,9 +8,11 @@ import dev.holdfast.policy.Role;
 import dev.holdfast.replica.ExpectedMembers;
 import dev.holdfast.replica.ReportedGroup;
 import dev.holdfast.replica.RoleHealth;
+import dev.holdfast.report.Member;
 import dev.holdfast.status.RoleGroups;
 import dev.holdfast.status.Survival;
 import dev.holdfast.status.Survival.GoalReport;
+import dev.holdfast.view.ApiPromotion;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -21,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +39,10 @@ record AdviceTrial(
         int roleIndex,
         List<AdviceStep> steps,
         List<GoalReport> goals) {
+
+    private static final Pattern PRIMARY_LABEL =
+            Pattern.compile(
+                    "(?i).*((role|component)=(primary|master|(standby.)?leader)|(primary|vault-active)=true)");
 
     /** A change that may help. */
     record Option(List<AdviceStep> steps, List<Change> changes) {
@@ -77,6 +84,21 @@ record AdviceTrial(
 
     RoleMembers role() {
         return policy.roles().get(roleIndex);
+    }
+
+    /** Whether its operator, a report or one of its labels says that a member takes the writes. */
+    boolean isPrimary(PodState pod) {
+        @Nullable ApiPromotion how =
+                view.facts(pod.namespace()).needs().promotions().get(policy.policy().key());
+        return (how != null && how.primaries().contains(pod.name()))
+                || view.reportsOf(pod).stream()
+                        .flatMap(report -> Stream.ofNullable(report.member(pod.name())))
+                        .anyMatch(Member::leads)
+                || pod.labels().entrySet().stream()
+                        .anyMatch(label ->
+                                PRIMARY_LABEL
+                                        .matcher(label.getKey() + "=" + label.getValue())
+                                        .matches());
     }
 
     /** What may be said of the goals. */

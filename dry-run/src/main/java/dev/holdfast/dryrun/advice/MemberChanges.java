@@ -12,12 +12,9 @@ import dev.holdfast.policy.DomainValue;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.RoleHealth;
-import dev.holdfast.report.Member;
 import dev.holdfast.status.StartTrouble;
 import dev.holdfast.status.Survival.GoalReport;
-import dev.holdfast.view.ApiPromotion;
 import dev.holdfast.view.Change;
-import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
@@ -52,15 +49,7 @@ final class MemberChanges {
      */
     Stream<Option> of(AdviceTrial trial, int goal) {
         List<PodState> members = trial.failing(goal);
-        List<PodState> hit =
-                members.stream()
-                        .filter(pod ->
-                                RoleHealth.isHealthy(trial.view(), pod)
-                                        && WhatIf.moves(pod)
-                                        && isHit(trial, pod, goal))
-                        .sorted(Comparator.comparing(pod -> isPrimary(trial, pod)))
-                        .limit(MOST)
-                        .toList();
+        List<PodState> hit = hit(trial, goal);
         boolean failover = trial.goals().get(goal).goal().afterFailover();
         // Lazily, since the search ends with the first change that is enough.
         return Stream.of(
@@ -74,30 +63,44 @@ final class MemberChanges {
                                 .map(start -> CatchingUp.after(trial, start)),
                         nodesOfCopies(trial, members),
                         hit.stream().filter(_ -> failover).flatMap(pod -> spareNodes(trial, pod)),
-                        hit.stream()
-                                .filter(_ -> !failover)
-                                .flatMap(pod -> withCopies(trial, pod, goal)),
-                        hit.stream().flatMap(pod -> move(trial, pod, goal)))
+                        hit.stream().flatMap(pod -> elsewhere(trial, pod)))
                 .reduce(Stream::concat)
                 .orElseThrow();
     }
 
-    /** To move or empty a standby helps as much, and costs no write. */
-    private static boolean isPrimary(AdviceTrial trial, PodState pod) {
-        @Nullable ApiPromotion how =
-                trial.view()
-                        .facts(pod.namespace())
-                        .needs()
-                        .promotions()
-                        .get(trial.policy().policy().key());
-        return (how != null && how.primaries().contains(pod.name()))
-                || trial.view().reportsOf(pod).stream()
-                        .flatMap(report -> Stream.ofNullable(report.member(pod.name())))
-                        .anyMatch(Member::leads)
-                || pod.labels().entrySet().stream()
-                        .anyMatch(label ->
-                                label.getKey().matches("(?i).*(role|component)")
-                                        && label.getValue().matches("(?i)primary|master|leader"));
+    /**
+     * The same, and then each member in the failure on a node that first gets a copy of its data.
+     */
+    Stream<Option> orCopied(AdviceTrial trial, int goal) {
+        return Stream.concat(
+                of(trial, goal),
+                hit(trial, goal).stream()
+                        .filter(_ -> !trial.goals().get(goal).goal().afterFailover())
+                        .flatMap(pod -> withCopies(trial, pod, goal)));
+    }
+
+    /** All of those, and then each member in the failure that may be emptied. No primary may. */
+    Stream<Option> orEmptied(AdviceTrial trial, int goal) {
+        return Stream.concat(
+                orCopied(trial, goal),
+                hit(trial, goal).stream()
+                        .filter(pod -> mayBeEmptied(trial, pod, goal))
+                        .flatMap(pod -> rebuild(trial, pod).stream()));
+    }
+
+    /**
+     * Returns the members that run where the breaking failure strikes; a primary costs a
+     * switchover, so it comes last.
+     */
+    private static List<PodState> hit(AdviceTrial trial, int goal) {
+        return trial.failing(goal).stream()
+                .filter(pod ->
+                        RoleHealth.isHealthy(trial.view(), pod)
+                                && WhatIf.moves(pod)
+                                && isHit(trial, pod, goal))
+                .sorted(Comparator.comparing(trial::isPrimary))
+                .limit(MOST)
+                .toList();
     }
 
     /**
@@ -137,9 +140,18 @@ final class MemberChanges {
                                                 synced.getOrDefault(node.name(), List.of()))));
     }
 
-    /** A member whose copies are lost with it gains only where a copy goes first. */
+    /**
+     * A member that gains only where a copy goes first: its copies are lost with it, or it must run
+     * beside one.
+     */
     private Stream<Option> withCopies(AdviceTrial trial, PodState pod, int goal) {
-        return NewCopies.outside(trial, pod, goal)
+        Stream<Option> whereItIsWanted =
+                Stream.of(pod)
+                        .filter(_ -> NewCopies.canMove(trial.view(), pod))
+                        .flatMap(_ -> places.best(emptied(trial.view(), pod), pod).stream())
+                        .filter(to -> !isOn(pod, to))
+                        .flatMap(to -> NewCopies.on(trial.view(), pod, to).stream());
+        return Stream.concat(NewCopies.outside(trial, pod, goal), whereItIsWanted)
                 .flatMap(copies -> {
                     AdviceTrial copied = trial.with(copies);
                     return onBest(copied, pod, places.of(copied.view(), pod))
@@ -345,21 +357,14 @@ final class MemberChanges {
         return failure.contains(DomainValue.node(pod.node().orElse("")));
     }
 
-    /**
-     * With its volumes if they can follow it out of the failure; else empty, since that costs more.
-     */
-    private Stream<Option> move(AdviceTrial trial, PodState pod, int goal) {
-        List<Option> moves = elsewhere(trial, pod).toList();
-        boolean staysHit =
-                moves.stream()
+    /** Only a member whose volumes cannot follow it out of the failure is worth emptying. */
+    private boolean mayBeEmptied(AdviceTrial trial, PodState pod, int goal) {
+        return !trial.isPrimary(pod)
+                && !pod.claims().isEmpty()
+                && elsewhere(trial, pod)
                         .allMatch(move ->
-                                isHit(trial, pod.runningOn(move.steps().getLast().to()), goal));
-        return staysHit
-                        && (moves.isEmpty() || !isPrimary(trial, pod))
-                        && !pod.claims().isEmpty()
-                        && mayGo(trial.view(), pod)
-                ? Stream.concat(moves.stream(), rebuild(trial, pod).stream())
-                : moves.stream();
+                                isHit(trial, pod.runningOn(move.steps().getLast().to()), goal))
+                && mayGo(trial.view(), pod);
     }
 
     /** Whether the others serve without it, and so can fill it. */
@@ -368,21 +373,26 @@ final class MemberChanges {
         return answer.allowed() && answer.outages().isEmpty();
     }
 
-    private Optional<Option> rebuild(AdviceTrial trial, PodState pod) {
-        List<Change> emptied = new ArrayList<>();
-        ClusterView view = trial.view();
-        for (PodState.Mount mount : pod.claims()) {
-            @Nullable ClaimState claim = view.claim(pod.namespace(), mount.claim());
-            if (claim != null) {
-                Change unbound = new Change.ClaimPut(claim.madeAnew());
-                emptied.add(unbound);
-                view = view.apply(unbound);
-            }
+    private static List<Change> newClaims(ClusterView view, PodState pod) {
+        return pod.claims().stream()
+                .flatMap(mount -> Stream.ofNullable(view.claim(pod.namespace(), mount.claim())))
+                .<Change>map(claim -> new Change.ClaimPut(claim.madeAnew()))
+                .toList();
+    }
+
+    private static ClusterView emptied(ClusterView view, PodState pod) {
+        ClusterView after = view;
+        for (Change change : newClaims(view, pod)) {
+            after = after.apply(change);
         }
-        return places.best(view, pod)
+        return after;
+    }
+
+    private Optional<Option> rebuild(AdviceTrial trial, PodState pod) {
+        return places.best(emptied(trial.view(), pod), pod)
                 .filter(to -> !isOn(pod, to))
                 .map(to ->
-                        new Option(List.of(), emptied)
+                        new Option(List.of(), newClaims(trial.view(), pod))
                                 .and(
                                         run(
                                                 MoveAdvice.of(

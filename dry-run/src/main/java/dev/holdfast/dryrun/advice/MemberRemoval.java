@@ -21,6 +21,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,8 +63,7 @@ public record MemberRemoval(
     }
 
     private static final Comparator<MemberRemoval> BEST_FIRST =
-            Comparator.comparing(MemberRemoval::losesData)
-                    .thenComparing(removal -> !removal.causes.contains(Cause.Down))
+            Comparator.comparing((MemberRemoval removal) -> !removal.causes.contains(Cause.Down))
                     .thenComparing(removal -> !removal.causes.contains(Cause.Leaving))
                     .thenComparingInt(MemberRemoval::fail)
                     .thenComparingInt(MemberRemoval::unknown)
@@ -97,7 +98,16 @@ public record MemberRemoval(
                         ranking.add(of(now, pod));
                     }
                 });
-        ranking.sort(BEST_FIRST);
+        // To remove a primary costs a failover, and perhaps its latest writes.
+        Set<String> primaries =
+                now.role().all().values().stream()
+                        .filter(pod -> RoleHealth.isHealthy(view, pod) && now.isPrimary(pod))
+                        .map(PodState::name)
+                        .collect(Collectors.toSet());
+        ranking.sort(
+                Comparator.comparing(MemberRemoval::losesData)
+                        .thenComparing(removal -> primaries.contains(removal.member))
+                        .thenComparing(BEST_FIRST));
         return ranking.size() == now.role().all().size() ? ranking : List.of();
     }
 

@@ -76,7 +76,11 @@ final class NewCopies {
                                                         && !lost.test(copy.node()))
                                         .count()
                                 < DataVolume.needed(role.volume(), listed)) {
-                    return target(view, volume, listed, lost)
+                    // On the member's own node, a copy is lost with no other member.
+                    Predicate<String> other = node -> !pod.node().equals(Optional.of(node));
+                    return target(view, volume, listed, lost.or(other))
+                            .filter(_ -> !report.goal().afterFailover())
+                            .or(() -> target(view, volume, listed, lost))
                             .map(node ->
                                     option(
                                             data,
@@ -120,11 +124,8 @@ final class NewCopies {
         for (DataVolume data : DataVolume.allOf(view, pod)) {
             @Nullable VolumeState volume = data.volume();
             if (volume != null
-                    && !volume.isPlanned()
-                    && !data.isDeclared()
-                    && !data.isPinned()
+                    && canCopy(view, data)
                     && volume.copies() instanceof Listed listed
-                    && listed.living(view) > 0
                     && listed.serving().allMatch(lost)) {
                 target(view, volume, listed, lost.or(nearMember))
                         .or(() -> target(view, volume, listed, lost.or(hasMember)))
@@ -137,6 +138,49 @@ final class NewCopies {
             }
         }
         return copies.stream().reduce(Option::and).stream();
+    }
+
+    /**
+     * Whether a storage system can put a further copy of each volume of a member on another node.
+     */
+    static boolean canMove(ClusterView view, PodState pod) {
+        List<DataVolume> volumes = DataVolume.allOf(view, pod);
+        return !volumes.isEmpty() && volumes.stream().allMatch(data -> canCopy(view, data));
+    }
+
+    private static boolean canCopy(ClusterView view, DataVolume data) {
+        @Nullable VolumeState volume = data.volume();
+        return volume != null
+                && !volume.isPlanned()
+                && !data.isDeclared()
+                && !data.isPinned()
+                && volume.copies() instanceof Listed listed
+                && listed.living(view) > 0;
+    }
+
+    /**
+     * A copy on a node of each volume of a member that has none there; empty if the node can take
+     * none.
+     */
+    static Optional<Option> on(ClusterView view, PodState pod, NodeState node) {
+        List<Option> copies = new ArrayList<>();
+        for (DataVolume data : DataVolume.allOf(view, pod)) {
+            @Nullable VolumeState volume = data.volume();
+            if (volume == null
+                    || !(volume.copies() instanceof Listed listed)
+                    || !volume.affinity().matches(node)
+                    || !takesCopy(node, volume)) {
+                return Optional.empty();
+            }
+            if (listed.serving().noneMatch(node.name()::equals)) {
+                copies.add(option(data, volume.withCopies(listed.withCurrent(node.name())), node));
+            }
+        }
+        return copies.stream().reduce(Option::and);
+    }
+
+    private static boolean takesCopy(NodeState node, VolumeState volume) {
+        return node.ready() && node.schedulable() && !node.lacksStorageOf(volume);
     }
 
     private static boolean isIn(AdviceTrial trial, String node, DomainValue value) {
@@ -169,7 +213,7 @@ final class NewCopies {
                         .toList();
         return IntStream.of(view.matching(volume.affinity()))
                 .mapToObj(id -> Objects.requireNonNull(view.node(id)))
-                .filter(node -> node.ready() && node.schedulable() && !node.lacksStorageOf(volume))
+                .filter(node -> takesCopy(node, volume))
                 .filter(node ->
                         !lost.test(node.name()) && listed.serving().noneMatch(node.name()::equals))
                 .min(

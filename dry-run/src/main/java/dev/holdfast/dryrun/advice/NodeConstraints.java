@@ -4,6 +4,7 @@ import dev.holdfast.dryrun.advice.AdviceTrial.Option;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.Role;
+import dev.holdfast.replica.DataPins;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.NodeAffinity;
@@ -80,7 +81,7 @@ final class NodeConstraints {
     private static Optional<String> pinned(AdviceTrial trial, Goal goal) {
         List<NodeAffinity> affinities =
                 trial.role().all().values().stream()
-                        .map(pod -> pod.constraints().affinity())
+                        .map(pod -> DataPins.without(trial.view(), pod).constraints().affinity())
                         .distinct()
                         .toList();
         if (affinities.stream().anyMatch(NodeAffinity::isEmpty)) {

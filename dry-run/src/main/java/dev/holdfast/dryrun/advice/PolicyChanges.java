@@ -2,6 +2,7 @@ package dev.holdfast.dryrun.advice;
 
 import dev.holdfast.dryrun.advice.AdviceStep.Action;
 import dev.holdfast.dryrun.advice.AdviceTrial.Option;
+import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.policy.Role;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -22,8 +24,38 @@ import java.util.stream.Stream;
 final class PolicyChanges {
     private PolicyChanges() {}
 
-    /** The database chooses who holds the data, and keeps it apart by racks. */
+    /** Each is right for another kind of database, which only the user knows. */
     static Stream<Option> corrections(AdviceTrial trial, int goal) {
+        return Stream.concat(byRacks(trial, goal), allHoldAll(trial, goal));
+    }
+
+    /** The database was scaled beyond the factor, and the policy does not say that it shards. */
+    private static Stream<Option> allHoldAll(AdviceTrial trial, int goal) {
+        Replication replication = trial.role().role().replication();
+        List<PodState> group = trial.failing(goal);
+        int members = group.size() - Bystanders.among(group).size();
+        if (trial.policy().policy().generated()
+                || !trial.goals().get(goal).reported().isEmpty()
+                || replication.by().filter(by -> by != Replication.By.All).isPresent()
+                || replication.rack().isPresent()
+                || replication.erasure().isPresent()
+                || replication.unitsPerMember() != 1
+                || members <= replication.factor()) {
+            return Stream.empty();
+        }
+        AdviceStep step =
+                new AdviceStep(
+                        Action.CorrectPolicy,
+                        trial.role().role().name(),
+                        "",
+                        yaml(Map.of("factor", members)),
+                        "all %d members hold all data".formatted(members));
+        return option(
+                step, PolicyEdit.resized(trial.policy().policy(), trial.roleIndex(), members));
+    }
+
+    /** The database chooses who holds the data, and keeps it apart by racks. */
+    private static Stream<Option> byRacks(AdviceTrial trial, int goal) {
         Role role = trial.role().role();
         Replication replication = role.replication();
         boolean all = replication.sharing() == Replication.By.All;
@@ -85,7 +117,12 @@ final class PolicyChanges {
             AdviceTrial trial, Action action, String section, Map<String, Object> values) {
 
         AdviceStep step = new AdviceStep(action, trial.role().role().name(), "", yaml(values), "");
-        return PolicyEdit.role(trial.policy().policy(), trial.roleIndex(), section, values)
+        return option(
+                step, PolicyEdit.role(trial.policy().policy(), trial.roleIndex(), section, values));
+    }
+
+    private static Stream<Option> option(AdviceStep step, Optional<DataPlacementPolicy> edited) {
+        return edited
                 // Admission would refuse it, for example by: Any beside votes.
                 .filter(policy -> PolicyValidator.malformed(policy).isEmpty())
                 .map(policy -> new Option(List.of(step), List.of(new Change.PolicyPut(policy))))

@@ -9,6 +9,7 @@ import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Obstacle;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.replica.DataPins;
 import dev.holdfast.replica.PodLocality;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.replica.VolumeInUse;
@@ -133,7 +134,7 @@ public record MembersInTurn(boolean frees, List<PodState> moved, List<EvictionAn
                 if (to.isPresent()) {
                     return Optional.of(pod.with(its -> its.node = Optional.of(to.get().name())));
                 }
-            } else if (hasNode(view, pod, situation)) {
+            } else if (hasNode(view, DataPins.without(view, pod), situation)) {
                 refusals.add(answer);
             }
         }

@@ -12,6 +12,8 @@ import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.eviction.StorageDrain;
+import dev.holdfast.fit.PodAdmission;
+import dev.holdfast.fit.Successor;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.reason.Kubectl;
@@ -23,7 +25,6 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
-import dev.holdfast.whatif.PodAdmission;
 import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -311,7 +312,7 @@ final class PlacementAnswer {
         Map<String, List<PodState>> free = new TreeMap<>();
         ClusterView open = placing.view();
         for (PlannedPlacement.Free one : placing.free()) {
-            open = open.apply(new Change.PodPut(WhatIf.waiting(one.pod())));
+            open = open.apply(new Change.PodPut(Successor.of(open, one.pod())));
 
             for (PolicyMembers policy : placing.view().policiesOf(one.pod())) {
                 free.computeIfAbsent(policy.policy().key(), _ -> new ArrayList<>()).add(one.pod());
@@ -372,7 +373,7 @@ final class PlacementAnswer {
             if (situation.view().pod(pod.namespace(), pod.name()) == null) {
                 continue; // Its volumes would be new, and lost with the nodes.
             }
-            open = open.apply(new Change.PodPut(WhatIf.waiting(pod)));
+            open = open.apply(new Change.PodPut(Successor.of(view, pod)));
             if (isPlaced(view, scope, policies, pod)) {
                 ours.add(pod);
             } else {

@@ -1,13 +1,13 @@
 package dev.holdfast.dryrun.plan;
 
+import dev.holdfast.fit.LimitRanges;
+import dev.holdfast.fit.PodAdmission;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.ListedFact.Quota;
 import dev.holdfast.view.PodResources;
 import dev.holdfast.view.PodState;
-import dev.holdfast.whatif.LimitRanges;
-import dev.holdfast.whatif.PodAdmission;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.holdfast.dryrun.plan;
 
 import dev.holdfast.fit.NodeFit;
+import dev.holdfast.fit.PodAdmission;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
-import dev.holdfast.whatif.PodAdmission;
 import dev.holdfast.whatif.WhatIf;
 import java.util.HashSet;
 import java.util.Optional;

@@ -149,6 +149,17 @@ public final class SurviveText {
         if (best.isPresent()) {
             lines.add("  ", fix(role, best.get()));
             AdviceText.how(best.get().steps(), "    ", lines);
+            // Only the user knows which correction describes the database.
+            role.advice().goals().stream()
+                    .flatMap(goal -> goal.suggestions().stream())
+                    .filter(other ->
+                            other.kind() == Suggestion.Kind.CorrectPolicy
+                                    && best.get().kind() == other.kind()
+                                    && other.holds().containsAll(best.get().holds()))
+                    .map(Suggestion::text)
+                    .distinct()
+                    .filter(text -> !text.equals(best.get().text()))
+                    .forEach(text -> lines.add("  ", "Or: " + text));
             hintAtInit(role, best.stream(), lines);
         } else {
             role.advice().goals().stream()

@@ -11,6 +11,7 @@ import dev.holdfast.move.check.MoveCheck;
 import dev.holdfast.move.check.MoveDecision;
 import dev.holdfast.placement.LocalityScorer;
 import dev.holdfast.placement.MissingScheduler;
+import dev.holdfast.placement.PinnedMembers;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.WellKnown;
@@ -18,10 +19,12 @@ import dev.holdfast.policy.document.Printable;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.presets.discovery.ReportUse;
+import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.ToDo;
+import dev.holdfast.replica.DataPins;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.PodLocality;
 import dev.holdfast.status.DataDistance;
@@ -249,7 +252,36 @@ public record Why(
                         ToDo.of(
                                 "bring %s back; if it is gone, holdfast survive says whether to fence it"
                                         .formatted(pod.node().orElseThrow())))
-                : places.toDo(Set.of());
+                : places.toDo(Set.of()).or(() -> withoutPins(view, pod, places));
+    }
+
+    /**
+     * For a pending pod that only the node affinity from Holdfast's admission keeps from its nodes.
+     */
+    private static Optional<ToDo> withoutPins(ClusterView view, PodState pod, PodPlaces places) {
+        List<String> pins = DataPins.of(view, pod);
+        if (!pod.isPending()
+                || pins.isEmpty()
+                || places.possible()
+                        .anyMatch(one -> pod.constraints().affinity().matches(one.node()))) {
+            return Optional.empty();
+        }
+        String cause =
+                "Holdfast pinned it to %s, where its data was when the pod was created"
+                        .formatted(NodeNames.of(pins));
+        if (!PinnedMembers.isRecreatedAtOnce(view, pod)) {
+            return Optional.of(
+                    ToDo.of(
+                            "make the earlier pods of its StatefulSet Ready, so that it can be recreated: "
+                                    + cause));
+        }
+        return Optional.of(
+                ToDo.of(
+                        (PinnedMembers.mustFollowData(view, pod)
+                                        ? "wait until Holdfast's leader recreates the pod, or delete it: "
+                                        : "delete the pod, so that it is recreated: ")
+                                + cause,
+                        Kubectl.delete(pod.namespace(), pod.name())));
     }
 
     private static List<Refusal> refusals(PodPlaces places) {

@@ -6,7 +6,9 @@ import static dev.holdfast.testkit.Answers.NOW;
 import static dev.holdfast.testkit.SmallCluster.DB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.dryrun.Examples;
 import dev.holdfast.dryrun.advice.Suggestion.Kind;
+import dev.holdfast.dryrun.survive.SurviveText;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.status.Remark;
 import dev.holdfast.testkit.SmallCluster;
@@ -16,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** What is advised for small clusters, and what is not. */
@@ -43,6 +46,23 @@ final class AdviceTest {
                         .change(node -> node.notReady(1), "a1", "a2");
 
         assertThat(first(cluster).text()).isEqualTo("bring node a1 back, bring node a2 back");
+    }
+
+    @Test
+    void afterAScaleUpTheHigherFactorIsOfferedWithItsCondition() {
+        SmallCluster cluster =
+                withRole(THREE)
+                        .nodes("a1", "a2", "b1", "b2", "c1")
+                        .db("db-0@a1", "db-1@b1", "db-2@c1", "db-3@a2", "db-4@b2");
+        String higher =
+                "set replication {factor: 5} in the policy, if the database works so (all 5 members hold all data)";
+
+        assertThat(suggestions(cluster)).extracting(Suggestion::text).contains(higher);
+        assertThat(
+                        SurviveText.of(Examples.survive(cluster), Set.of())
+                                .text()
+                                .replaceAll("\\s+", " "))
+                .contains("Or: " + higher);
     }
 
     @Test

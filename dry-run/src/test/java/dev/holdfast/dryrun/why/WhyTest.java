@@ -56,6 +56,23 @@ final class WhyTest {
                 .db("db-0@a1", "db-1@b1", "db-2");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "node.cilium.io/agent-not-ready",
+        "startup-taint.cluster-autoscaler.kubernetes.io/cilium",
+        "ignore-taint.cluster-autoscaler.kubernetes.io/cilium",
+        "medik8s.io/drain",
+        "kubevirt.io/drain",
+        "aws-node-termination-handler/scheduled-maintenance",
+        "cloud.google.com/impending-node-termination"
+    })
+    void aTemporaryTaintIsWaitedForAndNotRemoved(String key) {
+        Why why = why(thirdMember().taint(key, "NoSchedule", "c1"), "db-2");
+
+        assertThat(why.toDo().orElseThrow().text())
+                .startsWith("wait until c1 has lost the temporary taint " + key);
+    }
+
     @Test
     void aPodOnANodeThatIsDownNeedsThatNode() {
         SmallCluster cluster =

@@ -111,6 +111,50 @@ final class LonghornKT {
     }
 
     @Test
+    void aPendingMemberFollowsItsDataToANewCopy() {
+        SimulatedLonghorn longhorn = cluster.addLonghorn("longhorn", 2);
+        String namespace =
+                start(
+                        "replication: {factor: 1}, survive: [{lose: {node: 1}, after: Failover}], dataLocality: {mode: Required}",
+                        1);
+        List<String> holders = awaitCopies(longhorn, namespace, 2);
+        String third =
+                nodes.stream().filter(node -> !holders.contains(node)).findFirst().orElseThrow();
+        holdfast.awaitCondition(namespace, "BesideData", true);
+        holders.forEach(node -> cluster.kubectl("cordon", node).orThrow());
+        cluster.in(namespace).deletePod("db-0");
+        cluster.await(
+                () ->
+                        cluster.kubectl(
+                                        "get",
+                                        "pod",
+                                        "db-0",
+                                        "-n",
+                                        namespace,
+                                        "-o",
+                                        "jsonpath={.status.phase} {.spec.affinity}")
+                                .output()
+                                .matches("Pending .*matchFields.*"),
+                "the replacement is pinned to the cordoned nodes");
+
+        longhorn.change(model -> {
+            model.rebuildOffline(true);
+            model.volumes().forEach(volume -> model.setReplicas(volume, 3));
+        });
+
+        cluster.in(namespace).awaitServing(1);
+        assertThat(
+                        cluster.client()
+                                .pods()
+                                .inNamespace(namespace)
+                                .withName("db-0")
+                                .get()
+                                .getSpec()
+                                .getNodeName())
+                .isEqualTo(third);
+    }
+
+    @Test
     void aMemberWaitsWhileItsOnlyOpenNodeHasNoDriverAndStartsWhenItHas() {
         String bare = nodes.getLast();
         cluster.kubectl("label", "node", bare, SimulatedLonghorn.WITHOUT + "=true").orThrow();

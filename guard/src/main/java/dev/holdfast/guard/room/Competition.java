@@ -53,6 +53,7 @@ final class Competition {
     private final NodeState node;
     private final NodeSnapshot snapshot;
     private final SingleNodeFit fit;
+    private final SingleNodeFit withOurPod;
     private final Instant start;
     private final boolean yields;
     private final List<Occupant> awaitedPods;
@@ -67,6 +68,8 @@ final class Competition {
         this.node = snapshot.node();
         this.snapshot = snapshot;
         this.fit = new SingleNodeFit(node, snapshot.pods());
+        this.withOurPod =
+                new SingleNodeFit(node, NodeSnapshot.union(snapshot.pods(), Stream.of(pod)));
         this.start = start;
         this.yields = snapshot.takenAt().isBefore(start.plus(MAX_YIELD));
 
@@ -169,11 +172,19 @@ final class Competition {
         return switch (other.attempt()) {
             case NONE, FAILED ->
                     other.pod().reservedNode().map(node.name()::equals).orElse(true) && active;
-            case NO_ROOM -> true;
+            case NO_ROOM -> active || clusterHasChanged || !hadRoomBefore(other);
             case NO_NODE -> clusterHasChanged;
             case REJECTED -> clusterHasChanged && active;
             case GATED -> false;
         };
+    }
+
+    /**
+     * Whether a pod would fit beside ours. It then had room while the predecessor of our pod ran
+     * here, so something else keeps it from this node, such as its volumes or its zone rules.
+     */
+    private boolean hadRoomBefore(Occupant other) {
+        return withOurPod.fits(other.pod());
     }
 
     private boolean isFeasible(Occupant other) {

@@ -396,6 +396,17 @@ final class SharedNodesTest implements SharedNodes.Pods {
     }
 
     @ParameterizedTest
+    @CsvSource({"5, NONE, true", "86400, NONE, false", "86400, NO_ROOM, true"})
+    void waitsForNoPodThatHasLongHadRoomOnTheNode(long age, Occupant.Attempt ours, boolean waits) {
+        IntStream.range(0, 4)
+                .forEach(i -> created(after(Occupant.Attempt.NO_ROOM, pod("web-" + i, 4, 0))));
+        now = now.plusSeconds(age);
+
+        assertThat(ask(created(after(ours, pod("db", 1, 0))))).isEmpty();
+        assertThat(slept.isPositive()).isEqualTo(waits);
+    }
+
+    @ParameterizedTest
     @CsvSource({"dedicated, false", "node.kubernetes.io/unschedulable, true"})
     void waitsForNoPodThatATaintKeepsAwayForGood(String taint, boolean waits) {
         NodeState tainted =

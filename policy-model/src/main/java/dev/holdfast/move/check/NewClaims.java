@@ -3,14 +3,13 @@ package dev.holdfast.move.check;
 import dev.holdfast.move.check.MoveDecision.Cause;
 import dev.holdfast.move.check.MoveDecision.Refused;
 import dev.holdfast.reason.ToDo;
+import dev.holdfast.replica.DataPins;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.SchedulingConstraints;
 import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.whatif.WhatIf;
@@ -48,23 +47,11 @@ record NewClaims(List<ClaimState> old, ClusterView view, PodState pod) {
         for (ClaimState claim : old) {
             after = after.apply(new Change.ClaimGone(claim.namespace(), claim.name()));
         }
-        PodState next = unpinned(pod, owner.template());
+        PodState next = DataPins.without(view, pod);
         for (Change change : WhatIf.made(after, owner, next)) {
             after = after.apply(change);
         }
         return new NewClaims(old, after, next);
-    }
-
-    private static PodState unpinned(PodState pod, PodState template) {
-        NodeAffinity affinity = pod.constraints().affinity();
-        if (affinity.terms().stream().allMatch(term -> term.fields().isEmpty())) {
-            return pod;
-        }
-        return pod.with(fields ->
-                fields.constraints =
-                        new SchedulingConstraints(
-                                template.constraints().affinity(),
-                                pod.constraints().tolerations()));
     }
 
     /** Why the old claims cannot be deleted; empty if they can. */
@@ -94,6 +81,11 @@ record NewClaims(List<ClaimState> old, ClusterView view, PodState pod) {
 
     /** Why a new volume may be made anywhere; empty if it is made where the pod will run. */
     Optional<Refused> againstSteering() {
+        // No binding mode helps where a storage system places the copies.
+        return placedByStorage().or(this::placedFirst);
+    }
+
+    private Optional<Refused> placedFirst() {
         for (DataVolume data : DataVolume.allOf(view, pod)) {
             @Nullable String storageClass = data.unbound() ? data.placedFirstBy(view) : null;
             if (storageClass != null) {
@@ -106,6 +98,10 @@ record NewClaims(List<ClaimState> old, ClusterView view, PodState pod) {
                                         "use a class with volumeBindingMode: WaitForFirstConsumer")));
             }
         }
+        return Optional.empty();
+    }
+
+    private Optional<Refused> placedByStorage() {
         return old.stream()
                 .flatMap(claim -> claim.volume().map(view::volume).stream())
                 .flatMap(volume ->

@@ -1,6 +1,7 @@
 package dev.holdfast.move.check;
 
 import dev.holdfast.fit.NodeFit;
+import dev.holdfast.fit.Successor;
 import dev.holdfast.move.check.MoveDecision.Cause;
 import dev.holdfast.move.check.MoveDecision.Refused;
 import dev.holdfast.placement.PlacementDecision;
@@ -13,7 +14,6 @@ import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.whatif.PodPlaces;
 import dev.holdfast.whatif.PodPlaces.OfNode;
-import dev.holdfast.whatif.WhatIf;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ final class NextPod {
         this.view = view;
         this.pod = pod;
         NodeFit left = room.in(view, pod.namespace());
-        PodState waiting = WhatIf.waiting(pod);
+        PodState waiting = Successor.of(view, pod);
         this.places = PodPlaces.of(view, left, waiting, now).byPolicies();
         this.steered =
                 places.decision() instanceof PlacementDecision.ScoresAndRefusals

@@ -1,4 +1,4 @@
-package dev.holdfast.whatif;
+package dev.holdfast.fit;
 
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
@@ -148,7 +148,7 @@ public final class LimitRanges {
     }
 
     /** Whether a pod requests only the minimum of a resource. */
-    static boolean allowsNoLess(ClusterView view, PodState pod, String resource) {
+    public static boolean allowsNoLess(ClusterView view, PodState pod, String resource) {
         return in(view, pod.namespace()).stream()
                 .flatMap(range -> range.limits().stream())
                 .anyMatch(limit ->

@@ -1,4 +1,4 @@
-package dev.holdfast.whatif;
+package dev.holdfast.fit;
 
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ListedFact;

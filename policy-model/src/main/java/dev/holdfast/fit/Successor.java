@@ -1,0 +1,71 @@
+package dev.holdfast.fit;
+
+import dev.holdfast.replica.DataPins;
+import dev.holdfast.replica.PodLocality;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ListedFact;
+import dev.holdfast.view.PodResources;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
+import java.util.HashMap;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Predicts the pod that a controller makes in the place of one that is evicted or deleted. Every
+ * question about a replacement starts here.
+ *
+ * <p>The successor has its StatefulSet's template if that is known to be newer. It lacks what
+ * Holdfast's admission wrote for the old pod, and keeps what other admission added. It has no
+ * {@linkplain DataPins pins}: its policy refuses the same nodes, by where the copies are then.
+ */
+public final class Successor {
+    private static final String REVISION = "controller-revision-hash";
+
+    private Successor() {}
+
+    /** Returns the successor, which waits for a node. */
+    public static PodState of(ClusterView view, PodState pod) {
+        PodState next = DataPins.without(view, PodLocality.relabelled(view, pod)).madeAnew();
+        // Anybody may put the label on a pod that runs; the next pod does not have it.
+        PodState plain = pod.isParked() ? next : next.withoutParkedLabel();
+        return newerRevision(view, pod)
+                .flatMap(revision ->
+                        StatefulSetState.of(view, pod)
+                                .map(set -> fromTemplate(view, plain, set.template(), revision)))
+                .orElse(plain);
+    }
+
+    /** Returns the revision that a pod's StatefulSet would give its successor, if it is another. */
+    public static Optional<String> newerRevision(ClusterView view, PodState pod) {
+        @Nullable String own = pod.labels().get(REVISION);
+        if (own == null || !pod.isOwnedBy("StatefulSet")) {
+            return Optional.empty();
+        }
+        return view.listed()
+                .about(
+                        ListedFact.SetStatus.class,
+                        pod.namespace() + "/" + pod.owner().orElseThrow().name())
+                .map(ListedFact.SetStatus::revision)
+                .filter(revision -> !revision.isEmpty() && !revision.equals(own))
+                .findFirst();
+    }
+
+    private static PodState fromTemplate(
+            ClusterView view, PodState old, PodState template, String revision) {
+        PodResources resources = old.needs().resources();
+        return PodAdmission.admitted(
+                view,
+                old.with(next -> {
+                    next.labels = new HashMap<>(next.labels);
+                    next.labels.put(REVISION, revision);
+                    // A revision that asks for the same resources gets the same sidecars.
+                    next.needs =
+                            !resources.containers().isEmpty()
+                                            && resources.mayComeFrom(template.needs().resources())
+                                    ? template.needs().with(resources)
+                                    : template.needs();
+                    next.constraints = template.constraints();
+                }));
+    }
+}
