@@ -21,11 +21,11 @@ final class NodePins {
 
     /**
      * Restricts a pod to these nodes, in addition to its own affinity. A term can name only one
-     * node, so each term of the pod is repeated for each node.
+     * node, so each term of the pod is repeated for each node. Returns whether any term got a pin.
      */
-    static void add(ObjectNode spec, List<String> nodes) {
+    static boolean add(ObjectNode spec, List<String> nodes) {
         if (nodes.isEmpty()) {
-            return;
+            return false;
         }
         ObjectNode required =
                 spec.withObjectProperty("affinity")
@@ -44,6 +44,7 @@ final class NodePins {
             }
         }
         required.set(TERMS, pinned);
+        return !pinned.equals(given);
     }
 
     /**

@@ -102,9 +102,15 @@ final class PodEdits {
         };
     }
 
-    /** Allows the pod only these nodes. With no nodes, it changes nothing. */
+    /** Allows the pod only these nodes, and records that. With no nodes, it changes nothing. */
     static PodEdit nodeAffinity(List<String> nodes) {
-        return pod -> NodePins.add(pod.spec(), nodes);
+        return pod -> {
+            boolean added = NodePins.add(pod.spec(), nodes);
+            // A second call for one pod finds the pins of the first.
+            if (added || (!nodes.isEmpty() && !pod.annotations().has(WellKnown.PINNED_TO))) {
+                pod.annotations().put(WellKnown.PINNED_TO, added ? String.join(",", nodes) : "");
+            }
+        };
     }
 
     static PodEdit schedulingGate(String name) {

@@ -3,6 +3,7 @@ package dev.holdfast.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.policy.Amount;
+import dev.holdfast.policy.WellKnown;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.ClusterView;
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,22 @@ final class PodHookPinsTest extends PodReviews {
                         "[]",
                         "[[\"nvme\"], [\"a1\"]]",
                         "[[\"nvme\"], [\"b1\"]]");
+    }
+
+    @Test
+    void anAnnotationListsThePinsThatWereAdded() {
+        String named =
+                "affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchFields: [{key: metadata.name, operator: In, values: [a1]}]}]}}}";
+
+        assertThat(pinnedTo(MOUNTED)).isEqualTo("a1,b1");
+        assertThat(pinnedTo(MOUNTED + ", " + named)).isEmpty();
+    }
+
+    private static String pinnedTo(String spec) {
+        return Reviewed.pod(replicated().view(), Reviewed.db0("spec: {" + spec + "}"))
+                .at("/metadata/annotations")
+                .required(WellKnown.PINNED_TO)
+                .asString();
     }
 
     @Test

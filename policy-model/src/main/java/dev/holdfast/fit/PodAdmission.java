@@ -49,8 +49,8 @@ public final class PodAdmission {
                                         ListedFact.SetStatus.class,
                                         pod.namespace() + "/" + pod.owner().get().name())
                                 .allMatch(set ->
-                                        set.revision().isEmpty()
-                                                || set.revision().equals(revision)));
+                                        set.revisionOf(pod).isEmpty()
+                                                || set.revisionOf(pod).equals(revision)));
     }
 
     private static PodState like(List<PodState> running, PodState pod) {

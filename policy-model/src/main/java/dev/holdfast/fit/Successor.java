@@ -6,9 +6,11 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PodResources;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.SchedulingConstraints;
 import dev.holdfast.view.StatefulSetState;
 import java.util.HashMap;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +48,7 @@ public final class Successor {
                 .about(
                         ListedFact.SetStatus.class,
                         pod.namespace() + "/" + pod.owner().orElseThrow().name())
-                .map(ListedFact.SetStatus::revision)
+                .map(status -> status.revisionOf(pod))
                 .filter(revision -> !revision.isEmpty() && !revision.equals(own))
                 .findFirst();
     }
@@ -65,7 +67,30 @@ public final class Successor {
                                             && resources.mayComeFrom(template.needs().resources())
                                     ? template.needs().with(resources)
                                     : template.needs();
-                    next.constraints = template.constraints();
+                    next.constraints =
+                            hasSiblingOf(view, old, revision)
+                                    ? template.constraints()
+                                    // Until a pod of the new revision shows what admission adds,
+                                    // the old tolerations stand for it.
+                                    : new SchedulingConstraints(
+                                            template.constraints().affinity(),
+                                            Stream.concat(
+                                                            template
+                                                                    .constraints()
+                                                                    .tolerations()
+                                                                    .stream(),
+                                                            old
+                                                                    .constraints()
+                                                                    .tolerations()
+                                                                    .stream())
+                                                    .distinct()
+                                                    .toList());
                 }));
+    }
+
+    private static boolean hasSiblingOf(ClusterView view, PodState pod, String revision) {
+        return view.siblings(pod).stream()
+                .anyMatch(other ->
+                        other.node().isPresent() && revision.equals(other.labels().get(REVISION)));
     }
 }

@@ -1,7 +1,5 @@
 package dev.holdfast.placement;
 
-import dev.holdfast.policy.DataLocality;
-import dev.holdfast.policy.Role;
 import dev.holdfast.replica.DataPins;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeAffinity;
@@ -23,23 +21,13 @@ public final class PinnedMembers {
 
     /** Returns the nodes that admission would pin a member to now; none if it would not pin it. */
     public static List<String> nodes(ClusterView view, PodState member) {
-        return needsPins(view, member)
+        return DataPins.areWanted(view, member)
                 ? IntStream.of(Placement.dataNodes(view, member))
                         .mapToObj(view::node)
                         .filter(Objects::nonNull)
                         .map(NodeState::name)
                         .toList()
                 : List.of();
-    }
-
-    private static boolean needsPins(ClusterView view, PodState member) {
-        return view.policiesOf(member).stream()
-                .anyMatch(policy -> {
-                    Role role = policy.firstRoleOf(member, policy.roles().getFirst().role());
-                    return policy.isEnforced()
-                            && !role.onlyWarns()
-                            && role.dataLocality().mode() == DataLocality.Mode.Required;
-                });
     }
 
     /**
@@ -54,7 +42,7 @@ public final class PinnedMembers {
         }
         NodeAffinity own = DataPins.without(view, pod).constraints().affinity();
         boolean outdated =
-                !needsPins(view, pod)
+                !DataPins.areWanted(view, pod)
                         || nodes(view, pod).stream()
                                 .map(view::node)
                                 .filter(Objects::nonNull)

@@ -253,6 +253,12 @@ public final class WellKnown {
     public static final String LOCALITY_FROM = "holdfast.dev/locality-from";
 
     /**
+     * Annotation of a member: the nodes that admission added to its node affinity, separated by
+     * commas. It tells them from the nodes that others named.
+     */
+    public static final String PINNED_TO = "holdfast.dev/pinned-to";
+
+    /**
      * Annotation of the webhook configuration, by which commands know the aliases of the scheduler.
      */
     public static final String SCHEDULER_ALIASES = "holdfast.dev/scheduler-aliases";

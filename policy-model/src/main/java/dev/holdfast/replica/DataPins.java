@@ -1,5 +1,7 @@
 package dev.holdfast.replica;
 
+import dev.holdfast.policy.DataLocality;
+import dev.holdfast.policy.Role;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeAffinity;
@@ -11,16 +13,29 @@ import dev.holdfast.view.StatefulSetState;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tells Holdfast's pins from the rest of a member's node affinity. A pin is a requirement on the
- * name of a node, which admission adds for each node that has the member's data at that time. What
- * the pod template asks for is never a pin, so a pod whose StatefulSet is not known has none.
+ * name of a node, which admission adds for each node that has the member's data at that time, and
+ * lists in {@link WellKnown#PINNED_TO}. Without that annotation, as before 0.7.0, a named node is a
+ * pin if the pod's policy asks for pins. A node that the pod template names is never one.
  */
 public final class DataPins {
     private DataPins() {}
+
+    /** Whether the policy of a member asks for pins. */
+    public static boolean areWanted(ClusterView view, PodState member) {
+        return view.policiesOf(member).stream()
+                .anyMatch(policy -> {
+                    Role role = policy.firstRoleOf(member, policy.roles().getFirst().role());
+                    return policy.isEnforced()
+                            && !role.onlyWarns()
+                            && role.dataLocality().mode() == DataLocality.Mode.Required;
+                });
+    }
 
     /** Returns the names of the nodes that a pod is pinned to, sorted. */
     public static List<String> of(ClusterView view, PodState pod) {
@@ -57,16 +72,18 @@ public final class DataPins {
             return Set.of();
         }
         Set<Requirement> named = named(pod);
-        if (named.isEmpty()
-                || (!pod.labels().containsKey(WellKnown.POLICY)
-                        && view.policiesOf(pod).isEmpty())) {
+        if (named.isEmpty()) {
+            return named;
+        }
+        Optional<StatefulSetState> owner = StatefulSetState.of(view, pod);
+        @Nullable String recorded = pod.annotations().get(WellKnown.PINNED_TO);
+        if (recorded != null) {
+            List<String> nodes = List.of(recorded.split(",", -1));
+            named.removeIf(field -> !nodes.contains(field.values().getFirst()));
+        } else if (owner.isEmpty() || !areWanted(view, pod)) {
             return Set.of();
         }
-        @Nullable StatefulSetState owner = StatefulSetState.of(view, pod).orElse(null);
-        if (owner == null) {
-            return Set.of();
-        }
-        named.removeAll(named(owner.template()));
+        owner.ifPresent(set -> named.removeAll(named(set.template())));
         return named;
     }
 

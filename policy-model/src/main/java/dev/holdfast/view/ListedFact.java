@@ -134,8 +134,15 @@ public sealed interface ListedFact {
      * The status of a StatefulSet.
      *
      * @param key {@code namespace/name}
-     * @param revision that of its next pod; empty when unknown
+     * @param revision that of its template; empty when unknown
+     * @param firstUpdated the first ordinal that gets this revision, by its partition
      * @param ready how many pods it calls Ready
      */
-    record SetStatus(String key, String revision, int ready) implements ListedFact {}
+    record SetStatus(String key, String revision, long firstUpdated, int ready)
+            implements ListedFact {
+        /** Returns the revision that a pod has when it is created next; empty when unknown. */
+        public String revisionOf(PodState pod) {
+            return pod.ordinal().orElse(0) < firstUpdated ? "" : revision;
+        }
+    }
 }

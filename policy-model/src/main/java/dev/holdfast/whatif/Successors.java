@@ -84,25 +84,32 @@ public final class Successors {
             return Optional.empty();
         }
         PodState next = Successor.of(view, pod);
-        if (!dependsOnOtherPods(next) && NodeFit.admits(view, next, home)) {
+        List<String> pins =
+                pod.isOwnedBy("StatefulSet") ? PinnedMembers.nodes(view, next) : List.of();
+        // A pinned member does not return to a node that its copies have left.
+        NodeState place =
+                pins.isEmpty() || pins.contains(home.name())
+                        ? home
+                        : requireNonNull(view.node(pins.getFirst()));
+        if (!dependsOnOtherPods(next) && NodeFit.admits(view, next, place)) {
             return Optional.empty();
         }
         settlePendingPods(pod.namespace());
-        return excludingRule(next, home)
+        return excludingRule(next, place, pins)
                 .map(rule ->
                         Reason.of(
                                 ReasonCode.STAYS_PENDING,
                                 "%s would stay Pending even when %s is back: %s, and no other node takes it"
                                         .formatted(pod.key(), home.name(), rule.message()),
                                 List.of(
-                                        new Remedy.InWords(fix(rule, home)),
+                                        new Remedy.InWords(fix(rule, place)),
                                         new RiskRemedy.AcceptPending(
                                                 AcceptedPauses.remedy(view, pod)))));
     }
 
-    private Optional<Obstacle> excludingRule(PodState pod, NodeState home) {
+    private Optional<Obstacle> excludingRule(PodState pod, NodeState home, List<String> pins) {
         return fit.obstacle(pod, home)
-                .filter(rule -> RULES.contains(rule.kind()) && !getsAnotherNode(pod, rule));
+                .filter(rule -> RULES.contains(rule.kind()) && !getsAnotherNode(pod, rule, pins));
     }
 
     private static String fix(Obstacle rule, NodeState home) {
@@ -125,14 +132,12 @@ public final class Successors {
         }
     }
 
-    private boolean getsAnotherNode(PodState pod, Obstacle atHome) {
+    private boolean getsAnotherNode(PodState pod, Obstacle atHome, List<String> pins) {
         boolean autoscaled = getsNewNode.test(pod);
         boolean newNodeHelps =
                 atHome.kind() == Obstacle.Kind.Taint
                         || (pod.claims().isEmpty() && atHome.kind() != Obstacle.Kind.PodAffinity);
-        List<String> pins =
-                pod.isOwnedBy("StatefulSet") ? PinnedMembers.nodes(view, pod) : List.of();
-        return (autoscaled && newNodeHelps)
+        return (autoscaled && newNodeHelps && pins.isEmpty())
                 || view.nodes().stream()
                         .filter(node -> pins.isEmpty() || pins.contains(node.name()))
                         .anyMatch(node -> takes(node, pod, autoscaled));

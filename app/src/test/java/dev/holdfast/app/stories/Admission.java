@@ -77,6 +77,7 @@ final class Admission {
             fields.labels = read.labels();
             fields.scheduler = read.scheduler();
             fields.marked = read.marked();
+            fields.annotations = read.annotations();
             fields.constraints = read.constraints();
         });
     }

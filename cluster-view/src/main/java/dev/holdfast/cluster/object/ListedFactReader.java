@@ -153,12 +153,14 @@ public final class ListedFactReader {
 
     /** With a partition, a deleted pod may come back with the old revision. */
     private static ListedFact status(ObjectId id, Field root) {
-        boolean partly =
-                root.at("spec").at("updateStrategy").at("rollingUpdate").at("partition").number(0)
-                        > 0;
+        long partition =
+                root.at("spec").at("updateStrategy").at("rollingUpdate").at("partition").number(0);
         return new ListedFact.SetStatus(
                 id.namespace() + "/" + id.name(),
-                partly ? "" : root.at("status").at("updateRevision").text(),
+                root.at("status").at("updateRevision").text(),
+                partition == 0
+                        ? 0
+                        : partition + root.at("spec").at("ordinals").at("start").number(0),
                 root.at("status").at("readyReplicas").number(0));
     }
 }

@@ -22,7 +22,7 @@ final class Repinning {
 
     /**
      * An instance that has not yet seen the new copy may write the old pins again. Pins that return
-     * more often come from another webhook, or from an older revision of the template.
+     * more often are not Holdfast's.
      */
     static final int MAX_PODS = 3;
 

@@ -7,6 +7,7 @@ import dev.holdfast.dryrun.Examples;
 import dev.holdfast.placement.PinnedMembers;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.Domain;
+import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.testkit.SmallCluster;
@@ -17,6 +18,7 @@ import dev.holdfast.view.NodeAffinity.Term;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.SchedulingConstraints;
+import dev.holdfast.whatif.Successors;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -125,11 +127,36 @@ final class MovedCopiesTest {
     }
 
     @Test
-    void aMemberLosesItsPinsWhenItsPolicyNoLongerRequiresLocality() {
+    void withoutRequiredLocalityOnlyTheRecordedPinsAreDropped() {
         SmallCluster cluster =
                 single("db-0").policy("db", POLICY.formatted(1, "Preferred", "node"));
+        assertThat(PinnedMembers.mustFollowData(cluster.view(), cluster.pod("db-0"))).isFalse();
 
+        cluster.change("db-0", fields -> fields.annotations = Map.of(WellKnown.PINNED_TO, "b1,c1"));
         assertThat(PinnedMembers.mustFollowData(cluster.view(), cluster.pod("db-0"))).isTrue();
+    }
+
+    @Test
+    void nodesThatAnotherWebhookNamedStay() {
+        SmallCluster cluster =
+                single("db-0")
+                        .change(
+                                "db-0",
+                                fields -> fields.annotations = Map.of(WellKnown.PINNED_TO, ""));
+
+        assertThat(allowed(cluster)).containsExactly("b1", "c1");
+        assertThat(PinnedMembers.mustFollowData(cluster.view(), cluster.pod("db-0"))).isFalse();
+    }
+
+    @Test
+    void aMemberStaysPendingIfEveryNodeWithItsDataIsTainted() {
+        SmallCluster cluster = single("db-0@b2").taint("dedicated", "NoSchedule", "b1", "c1");
+        assertThat(new Successors(cluster.view(), _ -> true).staysPending(cluster.pod("db-0")))
+                .isEmpty();
+
+        cluster.taint("dedicated", "NoSchedule", "a1");
+        assertThat(new Successors(cluster.view(), _ -> true).staysPending(cluster.pod("db-0")))
+                .isPresent();
     }
 
     /** Five members, of which three run in zone c. Only db-4 may have a copy in zone a. */

@@ -180,11 +180,12 @@ final class Competition {
     }
 
     /**
-     * Whether a pod would fit beside ours. It then had room while the predecessor of our pod ran
-     * here, so something else keeps it from this node, such as its volumes or its zone rules.
+     * Whether a pod would fit beside ours on a node that is not new. It then had room while the
+     * predecessor of our pod ran here, so something else keeps it from this node, such as its
+     * volumes or its zone rules.
      */
     private boolean hadRoomBefore(Occupant other) {
-        return withOurPod.fits(other.pod());
+        return !node.isStarting(start.getEpochSecond()) && withOurPod.fits(other.pod());
     }
 
     private boolean isFeasible(Occupant other) {
