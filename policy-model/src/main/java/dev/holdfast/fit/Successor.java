@@ -7,10 +7,13 @@ import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PodResources;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.SchedulingConstraints;
+import dev.holdfast.view.SchedulingConstraints.Toleration;
 import dev.holdfast.view.StatefulSetState;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,22 +73,18 @@ public final class Successor {
                     next.constraints =
                             hasSiblingOf(view, old, revision)
                                     ? template.constraints()
-                                    // Until a pod of the new revision shows what admission adds,
-                                    // the old tolerations stand for it.
-                                    : new SchedulingConstraints(
-                                            template.constraints().affinity(),
-                                            Stream.concat(
-                                                            template
-                                                                    .constraints()
-                                                                    .tolerations()
-                                                                    .stream(),
-                                                            old
-                                                                    .constraints()
-                                                                    .tolerations()
-                                                                    .stream())
-                                                    .distinct()
-                                                    .toList());
+                                    : withTolerationsOf(old, template.constraints());
                 }));
+    }
+
+    /**
+     * Until a pod of the new revision shows what admission adds, the old tolerations stand for it.
+     */
+    private static SchedulingConstraints withTolerationsOf(
+            PodState old, SchedulingConstraints own) {
+        Set<Toleration> tolerations = new LinkedHashSet<>(own.tolerations());
+        tolerations.addAll(old.constraints().tolerations());
+        return new SchedulingConstraints(own.affinity(), List.copyOf(tolerations));
     }
 
     private static boolean hasSiblingOf(ClusterView view, PodState pod, String revision) {

@@ -272,7 +272,7 @@ public record Why(
         if (!PinnedMembers.isRecreatedAtOnce(view, pod)) {
             return Optional.of(
                     ToDo.of(
-                            "make the earlier pods of its StatefulSet Ready, so that it can be recreated: "
+                            "delete the pod once its StatefulSet would recreate it, which may need all earlier pods Ready: "
                                     + cause));
         }
         return Optional.of(
