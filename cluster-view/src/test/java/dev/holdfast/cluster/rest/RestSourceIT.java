@@ -40,6 +40,9 @@ final class RestSourceIT {
                     Duration.ofSeconds(100),
                     Duration.ofSeconds(200));
 
+    /** In the recorded answer, with or without a PersistentVolume. */
+    private static final int VOLUMES = 9;
+
     /** A round is due only when an event hastens it. */
     private static final RestEndpoint.Timing SLOW =
             new RestEndpoint.Timing(
@@ -78,7 +81,17 @@ final class RestSourceIT {
         try (RestSource source = start(QUICK)) {
             Recorder.await(() -> recorder.rounds() > 0, "the first round");
             assertThat(recorder.changed())
-                    .containsExactlyInAnyOrder("pvc-two/0", "pvc-two/1", "pvc-plain");
+                    .containsExactlyInAnyOrder(
+                            "pvc-two/0",
+                            "pvc-two/1",
+                            "pvc-plain",
+                            // These have no PersistentVolume.
+                            "pvc-states/0 of linstor",
+                            "pvc-diskless/0 of linstor",
+                            "pvc-evicted/0 of linstor",
+                            "pvc-offline/0 of linstor",
+                            "pvc-unsure/0 of linstor",
+                            "pvc-flags/0 of linstor");
             int rounds = recorder.rounds();
             Recorder.await(() -> recorder.rounds() > rounds + 2, "more rounds");
             assertThat(recorder.changed()).isEmpty();
@@ -252,7 +265,7 @@ final class RestSourceIT {
         Recorder all = new Recorder(small, "linstor.csi.linbit.com", "pvc-two/0", "pvc-unsure");
         try (RestSource source = RestSource.start(endpoint(small, QUICK), all, new Random(1))) {
             Recorder.await(() -> all.rounds() > 0, "a round of " + source.problem());
-            assertThat(all.changed()).containsExactlyInAnyOrder("pvc-two/0", "pvc-unsure");
+            assertThat(all.changed()).hasSize(VOLUMES).containsOnlyOnce("pvc-two/0", "pvc-unsure");
             assertThat(server.asked())
                     .contains(
                             "GET " + RESOURCES + "?limit=5&offset=0",
@@ -300,7 +313,7 @@ final class RestSourceIT {
         try (RestSource source = RestSource.start(endpoint(small, QUICK), all, new Random(1))) {
             Recorder.await(() -> all.rounds() > 0, "a good round");
             assertThat(source.isAnswered()).isTrue();
-            assertThat(all.changed()).containsExactly("pvc-unsure");
+            assertThat(all.changed()).hasSize(VOLUMES).containsOnlyOnce("pvc-unsure");
             assertThat(server.asked())
                     .filteredOn(line -> line.contains(RESOURCES))
                     .extracting(line -> line.substring(line.lastIndexOf('=') + 1))
