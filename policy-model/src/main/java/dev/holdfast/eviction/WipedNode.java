@@ -92,8 +92,14 @@ public record WipedNode(
                             .map(name -> new Lost(name, id, filled, false, due, noticed));
         }
 
+        /**
+         * For a copy on the wiped node. Whatever its identity, it is this one if it was filled at
+         * the same time.
+         */
         private boolean is(Copy copy) {
-            return filled == UNSEEN || id == copy.past().id();
+            return filled == UNSEEN
+                    || id == copy.past().id()
+                    || (!local && filled > 0 && filled == copy.past().filled());
         }
 
         /**

@@ -10,6 +10,7 @@ import dev.holdfast.dryrun.drain.DrainCheck;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.testkit.Effort;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.VolumeRetention;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copies.Listed;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -121,7 +121,9 @@ final class ProofLawTest {
         ClusterView view = cluster.read().view();
         List<LastCopy> found = new ArrayList<>();
         view.forEachVolume(volume -> {
-            if (volume.copies() instanceof Listed listed) {
+            // That the storage system deletes a volume is a proof by itself, once its pod is gone.
+            if (volume.copies() instanceof Listed listed
+                    && volume.retention() != VolumeRetention.BEING_DELETED) {
                 listed.withData()
                         .distinct()
                         .filter(node ->
@@ -189,7 +191,7 @@ final class ProofLawTest {
             }
         }
 
-        assertThat(proofs).as("what was deleted").isEmpty();
+        assertThat(proofs).as("what was deleted in %s", last).isEmpty();
     }
 
     @ParameterizedTest(name = "{0}")
@@ -204,13 +206,19 @@ final class ProofLawTest {
         for (String kind : List.of("PersistentVolumeClaim", "PersistentVolume")) {
             cluster.objects().removeAll(cluster.ofKind(kind));
 
-            assertThat(mayBeReplaced(cluster, last.node)).as("without any %s", kind).isFalse();
+            assertThat(mayBeReplaced(cluster, last.node))
+                    .as("%s without any %s", last, kind)
+                    .isFalse();
         }
     }
 
     private static boolean allowsTheLoss(Recorded cluster, LastCopy last) {
         Dump dump = cluster.read();
-        VolumeState volume = Objects.requireNonNull(dump.view().volume(last.volume));
+        VolumeState volume = dump.view().volume(last.volume);
+        if (volume == null) {
+            // It had no PersistentVolume, so nothing is left that tells of it.
+            return false;
+        }
         // Without the copy on that node itself, nothing says that the node has anything to lose.
         boolean copyIsGone =
                 volume.copies() instanceof Listed listed

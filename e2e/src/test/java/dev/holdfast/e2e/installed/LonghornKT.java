@@ -138,9 +138,15 @@ final class LonghornKT {
                 "the replacement is pinned to the cordoned nodes");
 
         longhorn.change(model -> {
-            model.rebuildOffline(true);
-            model.volumes().forEach(volume -> model.setReplicas(volume, 3));
+            // Longhorn attaches a volume by itself to rebuild it offline.
+            String volume = model.volumes().getFirst();
+            model.setReplicas(volume, 3);
+            model.attach(volume, third);
+            model.rebuild();
+            model.rebuild();
+            model.detach(volume);
         });
+        awaitCopies(longhorn, namespace, 3);
 
         cluster.in(namespace).awaitServing(1);
         assertThat(
