@@ -17,7 +17,7 @@ import java.util.Set;
  * without end. For one thread.
  */
 final class Repinning {
-    /** So long kube-scheduler tries a pod on the nodes that it is pinned to. */
+    /** The least age of a pod with outdated pins before the leader deletes it. */
     static final Duration SETTLED = Duration.ofSeconds(30);
 
     /**
