@@ -112,64 +112,38 @@ public record Role(
 
     /** This role with another number of units. */
     public Role withFactor(int factor) {
-        return with(replication.withFactor(factor), uncertain, reports);
+        return with(selector, replication.withFactor(factor), quorum, survive, uncertain, reports);
     }
 
     /** This role with another quorum. */
     public Role withQuorum(Quorum other) {
-        return new Role(
-                name,
-                selector,
-                members,
-                initializers,
-                replication,
-                other,
-                survive,
-                spread,
-                volume,
-                dataLocality,
-                disruption,
-                overrides,
-                uncertain,
-                reports,
-                enforcement,
-                converge);
+        return with(selector, replication, other, survive, uncertain, reports);
     }
 
     /** This role for other pods. */
     public Role withSelector(LabelSelector other) {
-        return new Role(
-                name,
-                Optional.of(other),
-                members,
-                initializers,
-                replication,
-                quorum,
-                survive,
-                spread,
-                volume,
-                dataLocality,
-                disruption,
-                overrides,
-                uncertain,
-                reports,
-                enforcement,
-                converge);
+        return with(Optional.of(other), replication, quorum, survive, uncertain, reports);
     }
 
     private Role with(Optional<Uncertainty> doubt, Optional<Reports> mode) {
-        return with(replication, doubt, mode);
+        return with(selector, replication, quorum, survive, doubt, mode);
     }
 
-    private Role with(Replication copies, Optional<Uncertainty> doubt, Optional<Reports> mode) {
+    private Role with(
+            Optional<LabelSelector> pods,
+            Replication copies,
+            Quorum needs,
+            List<Goal> goals,
+            Optional<Uncertainty> doubt,
+            Optional<Reports> mode) {
         return new Role(
                 name,
-                selector,
+                pods,
                 members,
                 initializers,
                 copies,
-                quorum,
-                survive,
+                needs,
+                goals,
                 spread,
                 volume,
                 dataLocality,
@@ -272,22 +246,6 @@ public record Role(
 
     /** This role with other goals. */
     public Role withGoals(List<Goal> goals) {
-        return new Role(
-                name,
-                selector,
-                members,
-                initializers,
-                replication,
-                quorum,
-                goals,
-                spread,
-                volume,
-                dataLocality,
-                disruption,
-                overrides,
-                uncertain,
-                reports,
-                enforcement,
-                converge);
+        return with(selector, replication, quorum, goals, uncertain, reports);
     }
 }

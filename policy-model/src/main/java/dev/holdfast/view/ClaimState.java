@@ -80,19 +80,7 @@ public record ClaimState(
 
     /** Returns this claim as it is while its volume is provisioned for a node. */
     public ClaimState selecting(String node) {
-        return new ClaimState(
-                namespace,
-                name,
-                uid,
-                labels,
-                Optional.empty(),
-                Optional.of(node),
-                storageClass,
-                deleted,
-                created,
-                access,
-                restoring,
-                request);
+        return placed(Optional.empty(), Optional.of(node));
     }
 
     /** Returns the unbound claim that replaces this claim after its deletion. */
@@ -119,13 +107,17 @@ public record ClaimState(
 
     /** Returns this claim, bound to a volume. */
     public ClaimState boundTo(String bound) {
+        return placed(Optional.of(bound), Optional.empty());
+    }
+
+    private ClaimState placed(Optional<String> bound, Optional<String> node) {
         return new ClaimState(
                 namespace,
                 name,
                 uid,
                 labels,
-                Optional.of(bound),
-                Optional.empty(),
+                bound,
+                node,
                 storageClass,
                 deleted,
                 created,

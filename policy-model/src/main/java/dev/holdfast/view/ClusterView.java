@@ -511,6 +511,13 @@ public final class ClusterView {
         parts.pods.forEach(consumer);
     }
 
+    /** Returns the pods of all namespaces in a new list, in no order. */
+    public List<PodState> allPods() {
+        List<PodState> all = new ArrayList<>();
+        forEachPod(all::add);
+        return all;
+    }
+
     /** Every volume, in no order. */
     public void forEachVolume(Consumer<VolumeState> consumer) {
         parts.volumes.values().forEach(consumer);
@@ -519,6 +526,13 @@ public final class ClusterView {
     /** Every policy, in no order. */
     public void forEachPolicy(Consumer<PolicyMembers> consumer) {
         parts.policies.forEach(consumer);
+    }
+
+    /** Returns the policies of all namespaces in a new list, in no order. */
+    public List<PolicyMembers> allPolicies() {
+        List<PolicyMembers> all = new ArrayList<>();
+        forEachPolicy(all::add);
+        return all;
     }
 
     /** The policies of a namespace, sorted by name. */

@@ -85,19 +85,7 @@ public record NodeState(
      * @param since seconds since the epoch; 0 when unknown
      */
     public NodeState notReady(long since) {
-        return new NodeState(
-                name,
-                labels,
-                false,
-                since,
-                schedulable,
-                taints,
-                allocatable,
-                storageDown,
-                drained,
-                missing,
-                withoutCopies,
-                terminating);
+        return withState(false, since, schedulable, drained);
     }
 
     /** Returns this node as dead, for a question about its loss. */
@@ -120,40 +108,26 @@ public record NodeState(
 
     /** This node, cordoned. */
     public NodeState cordoned() {
-        return new NodeState(
-                name,
-                labels,
-                ready,
-                notReadySince,
-                false,
-                taints,
-                allocatable,
-                storageDown,
-                drained,
-                missing,
-                withoutCopies,
-                terminating);
+        return withState(ready, notReadySince, false, drained);
     }
 
     /** Returns this node, on which the storage systems of these drivers have no disk. */
     public NodeState withoutDisksOf(List<String> drivers) {
-        return new NodeState(
-                name,
-                labels,
-                ready,
-                notReadySince,
-                schedulable,
-                taints,
-                allocatable,
-                storageDown,
-                drained,
-                missing,
-                drivers,
-                terminating);
+        return withStorage(storageDown, missing, drivers);
     }
 
     /** Returns this node, on which these storage systems do not serve. */
     public NodeState withStorageDown(List<String> down) {
+        return withStorage(down, missing, withoutCopies);
+    }
+
+    /** Returns this node without some CSI drivers. */
+    public NodeState with(MissingDrivers drivers) {
+        return withStorage(storageDown, drivers, withoutCopies);
+    }
+
+    private NodeState withStorage(
+            List<String> down, MissingDrivers drivers, List<String> withoutDisks) {
         return new NodeState(
                 name,
                 labels,
@@ -164,36 +138,23 @@ public record NodeState(
                 allocatable,
                 down,
                 drained,
-                missing,
-                withoutCopies,
-                terminating);
-    }
-
-    /** Returns this node without some CSI drivers. */
-    public NodeState with(MissingDrivers drivers) {
-        return new NodeState(
-                name,
-                labels,
-                ready,
-                notReadySince,
-                schedulable,
-                taints,
-                allocatable,
-                storageDown,
-                drained,
                 drivers,
-                withoutCopies,
+                withoutDisks,
                 terminating);
     }
 
     /** Returns this node with another annotation of a drain. */
     public NodeState with(Drained mark) {
+        return withState(ready, notReadySince, schedulable, mark);
+    }
+
+    private NodeState withState(boolean isReady, long since, boolean takesPods, Drained mark) {
         return new NodeState(
                 name,
                 labels,
-                ready,
-                notReadySince,
-                schedulable,
+                isReady,
+                since,
+                takesPods,
                 taints,
                 allocatable,
                 storageDown,

@@ -110,8 +110,7 @@ final class AskOptions {
      * Returns all pods of the databases that a question is about, and of those that they depend on.
      */
     static List<PodState> concerned(Databases databases, Predicate<PodState> about) {
-        List<PodState> pods = new ArrayList<>();
-        databases.view().forEachPod(pods::add);
+        List<PodState> pods = databases.view().allPods();
         Set<String> policies = new HashSet<>();
         pods.stream().filter(about).flatMap(pod -> policies(databases, pod)).forEach(policies::add);
         for (String policy : List.copyOf(policies)) {

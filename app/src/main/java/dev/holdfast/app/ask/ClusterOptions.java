@@ -350,9 +350,7 @@ final class ClusterOptions {
     Questions judged(List<Path> more, Optional<String> place, int withoutNodes, PrintWriter err)
             throws CommandFailed {
         Questions cluster = cluster(more, place, withoutNodes, err);
-        List<PolicyMembers> found = new ArrayList<>();
-        cluster.databases().view().forEachPolicy(found::add);
-        if (found.stream()
+        if (cluster.databases().view().allPolicies().stream()
                 .map(each -> each.policy().key())
                 .noneMatch(cluster.situation().coverage()::shows)) {
             List<String> hiding = Unread.hiding(cluster.situation().unread());

@@ -63,57 +63,37 @@ public record LiveOptions(
 
     /** The same with other storage systems. */
     public LiveOptions with(List<StorageProfile> otherProfiles, List<RestEndpoint> otherEndpoints) {
-        return new LiveOptions(
-                otherProfiles,
-                otherEndpoints,
-                podSelector,
-                protect,
-                locality,
-                probe,
-                staleAfter,
-                lostAfter,
-                command);
+        return withStorage(otherProfiles, otherEndpoints, command);
     }
 
     LiveOptions forCommand(Dump.Options its) {
+        return withStorage(its.profiles(), endpoints, Optional.of(its));
+    }
+
+    private LiveOptions withStorage(
+            List<StorageProfile> watched,
+            List<RestEndpoint> asked,
+            Optional<Dump.Options> ofCommand) {
         return new LiveOptions(
-                its.profiles(),
-                endpoints,
+                watched,
+                asked,
                 podSelector,
                 protect,
                 locality,
                 probe,
                 staleAfter,
                 lostAfter,
-                Optional.of(its));
+                ofCommand);
     }
 
     /** The same with another selector of pods. */
     public LiveOptions selecting(Optional<String> selector) {
-        return new LiveOptions(
-                profiles,
-                endpoints,
-                selector,
-                protect,
-                locality,
-                probe,
-                staleAfter,
-                lostAfter,
-                command);
+        return withScope(selector, protect, locality);
     }
 
     /** The same with other namespaces protected. */
     public LiveOptions protecting(ProtectedNamespaces other) {
-        return new LiveOptions(
-                profiles,
-                endpoints,
-                podSelector,
-                other,
-                locality,
-                probe,
-                staleAfter,
-                lostAfter,
-                command);
+        return withScope(podSelector, other, locality);
     }
 
     /**
@@ -129,12 +109,22 @@ public record LiveOptions(
                                 endpoints.stream()
                                         .flatMap(endpoint -> endpoint.namespace().stream()))
                         .toList();
+        return withScope(
+                podSelector,
+                protect,
+                LocalityNamespaces.of(all, speakers(), never).withAliases(aliases));
+    }
+
+    private LiveOptions withScope(
+            Optional<String> pods,
+            ProtectedNamespaces withPolicies,
+            LocalityNamespaces withScores) {
         return new LiveOptions(
                 profiles,
                 endpoints,
-                podSelector,
-                protect,
-                LocalityNamespaces.of(all, speakers(), never).withAliases(aliases),
+                pods,
+                withPolicies,
+                withScores,
                 probe,
                 staleAfter,
                 lostAfter,

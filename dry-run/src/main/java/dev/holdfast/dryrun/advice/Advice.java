@@ -176,8 +176,7 @@ public record Advice(
 
     /** All policies, by namespace and name. */
     public static List<PolicyMembers> policies(ClusterView view) {
-        List<PolicyMembers> policies = new ArrayList<>();
-        view.forEachPolicy(policies::add);
+        List<PolicyMembers> policies = view.allPolicies();
         policies.sort(Comparator.comparing(policy -> policy.policy().key()));
         return policies;
     }

@@ -43,9 +43,7 @@ public record Lint(List<Item> items) {
 
     /** Checks all policies of a cluster. */
     public static Lint of(Databases databases) {
-        List<PolicyMembers> policies = new ArrayList<>();
-        databases.view().forEachPolicy(policies::add);
-        return of(databases, policies);
+        return of(databases, databases.view().allPolicies());
     }
 
     /**

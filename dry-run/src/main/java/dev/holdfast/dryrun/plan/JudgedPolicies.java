@@ -10,7 +10,6 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.StatefulSetState;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -42,9 +41,7 @@ record JudgedPolicies(PlanObjections objections, boolean ofManifest) {
         ClusterView view = databases.view();
         Set<String> policies = new TreeSet<>();
         Set<String> uncovered = new TreeSet<>();
-        List<PodState> pods = new ArrayList<>();
-        view.forEachPod(pods::add);
-
+        List<PodState> pods = view.allPods();
         pods.removeIf(pod -> onlyPlaced.contains(pod.key()));
         for (StatefulSetState statefulSet : EmptyStatefulSets.of(view)) {
             pods.add(statefulSet.pod(0));

@@ -56,7 +56,7 @@ public final class StorageDrain {
 
     /** Creates the question for those policies of a view that pass a test. */
     public StorageDrain(ClusterView view, Predicate<PolicyMembers> asked) {
-        this(view, asked, all(view), null);
+        this(view, asked, view.allPolicies(), null);
     }
 
     private StorageDrain(
@@ -68,12 +68,6 @@ public final class StorageDrain {
         this.others = others;
         this.asked = asked;
         this.policies = among.stream().filter(asked).toList();
-    }
-
-    private static List<PolicyMembers> all(ClusterView view) {
-        List<PolicyMembers> all = new ArrayList<>();
-        view.forEachPolicy(all::add);
-        return all;
     }
 
     /** Returns the same question in a later view, about only some policies and volumes. */
@@ -91,7 +85,7 @@ public final class StorageDrain {
      */
     public static StorageDrain ofEverything(ClusterView view) {
         return new StorageDrain(
-                view, _ -> true, all(view), new OtherVolumes(view, view::forEachVolume));
+                view, _ -> true, view.allPolicies(), new OtherVolumes(view, view::forEachVolume));
     }
 
     /**

@@ -97,8 +97,7 @@ final class Discovery {
     Databases with(List<Preset> presets) {
         StoppedPods.of(judged.view(), presets, resources)
                 .forEach(pod -> judged.apply(new Change.PodPut(pod)));
-        List<PodState> pods = new ArrayList<>();
-        judged.view().forEachPod(pods::add);
+        List<PodState> pods = judged.view().allPods();
         pods.removeIf(pod -> !PolicyMembers.counts(pod));
         pods.sort(Comparator.comparing(PodState::namespace).thenComparing(PodState::name));
         DataAnnotations annotations = new DataAnnotations(judged.view(), resources, pods);

@@ -72,8 +72,7 @@ public final class ReadSettings {
                     }
                     return found;
                 };
-        List<PodState> all = new ArrayList<>();
-        view.forEachPod(all::add);
+        List<PodState> all = view.allPods();
         all.removeIf(pod -> !PolicyMembers.counts(pod));
         StoppedPods.of(view, presets, this.resources).stream()
                 .filter(pod -> pod.ordinal().isEmpty())
@@ -123,8 +122,7 @@ public final class ReadSettings {
     /** The presets that read settings of some pod in this view, by namespace. */
     public static Map<String, Set<String>> readers(
             ClusterView view, List<Preset> presets, PresetResources resources) {
-        List<PodState> all = new ArrayList<>();
-        EmptyStatefulSets.filled(view).forEachPod(all::add);
+        List<PodState> all = EmptyStatefulSets.filled(view).allPods();
         Map<String, Set<String>> readers = new HashMap<>();
         List<RecognisedDatabase> looked = new ArrayList<>();
         List<RecognisedDatabase> found = Recognition.of(view, all, presets, resources, looked::add);
