@@ -5,7 +5,6 @@ import dev.holdfast.eviction.EvictionFindings;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.eviction.Exemption;
 import dev.holdfast.eviction.UnknownRemedies;
-import dev.holdfast.eviction.members.GroupEviction.Comeback;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.policy.Role;
 import dev.holdfast.reason.Reason;

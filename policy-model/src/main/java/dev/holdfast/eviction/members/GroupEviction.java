@@ -1,22 +1,18 @@
 package dev.holdfast.eviction.members;
 
 import dev.holdfast.eviction.EvictionFindings;
-import dev.holdfast.eviction.UnknownRemedies;
 import dev.holdfast.policy.Disruption;
 import dev.holdfast.policy.DomainValue;
 import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Replication;
-import dev.holdfast.policy.Uncertainty;
 import dev.holdfast.quorum.QuorumNeeds;
 import dev.holdfast.quorum.ReplicaGroup.Question;
 import dev.holdfast.reason.ReasonCode;
-import dev.holdfast.reason.Remedy;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.GroupBounds;
 import dev.holdfast.replica.RoleContext;
-import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.PodState;
 import java.util.ArrayList;
@@ -28,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Judges one replica group (the members of a database that hold the same data) when some members
@@ -38,17 +33,14 @@ import java.util.stream.Stream;
  *
  * <ol>
  *   <li>Reads and writes keep their quorum. For example, two of three etcd members remain.
- *   <li>If an operation needs every member, as with a single PostgreSQL, it stops. That is only a
- *       warning if the member can start on another node with its data, or if a person has accepted
- *       its pause, by an option of the drain or an annotation; see {@link AcceptedPauses}.
+ *   <li>If an operation needs every member, as with a single PostgreSQL, its outage ends; see
+ *       {@link GroupOutage}.
  *   <li>If the policy asks for it, the group still survives the failures in its goals.
  *   <li>No data is deleted that only these members have; see {@link DeletedData}.
  * </ol>
  */
 final class GroupEviction {
     private static final List<Operation> READ_AND_WRITE = List.of(Operation.Read, Operation.Write);
-
-    private static final String ACCEPTED = " again; that pause is accepted";
 
     private final GroupState state;
     private final RoleContext context;
@@ -62,25 +54,7 @@ final class GroupEviction {
     private final EvictionFindings findings = new EvictionFindings();
 
     private final Comeback comeback;
-
-    /** Whether and where the members start again. The last three are named for what takes them. */
-    enum Comeback {
-        /** On the same node, as after a restart. */
-        HERE,
-        /** On another node, after a restart on a node that takes no pods. */
-        RESTARTED_ELSEWHERE,
-        /** On another node. */
-        ELSEWHERE,
-        /** On another node, or on the same node once it is back if their pause is accepted. */
-        AFTER_EVICTION,
-        /**
-         * As {@code AFTER_EVICTION}, but static pods and those of DaemonSets come back with their
-         * node.
-         */
-        AFTER_DRAIN,
-        /** Nowhere, as in a scale-down. Their volumes go, too. */
-        NEVER
-    }
+    private final GroupOutage outage;
 
     GroupEviction(GroupState state, Comeback comeback, EvictionFindings answer) {
         this.state = state;
@@ -88,6 +62,7 @@ final class GroupEviction {
         this.members = state.members();
         this.remedies = new GroupRemedies(state);
         this.comeback = comeback;
+        this.outage = new GroupOutage(state, comeback, findings);
         this.answer = answer;
     }
 
@@ -138,7 +113,7 @@ final class GroupEviction {
 
     /** A scale-down has its own rules for data that never comes back. */
     private boolean isEmptied(PodState pod, DeletedData data) {
-        return comeback != Comeback.NEVER && !staysWithNode(pod) && data.isHeldBy(pod);
+        return comeback != Comeback.NEVER && !comeback.isWithNode(pod) && data.isHeldBy(pod);
     }
 
     /**
@@ -180,10 +155,6 @@ final class GroupEviction {
         answer.add(findings, context, state.name());
     }
 
-    private boolean staysWithNode(PodState pod) {
-        return comeback == Comeback.AFTER_DRAIN && DrainedPods.staysOnNode(pod);
-    }
-
     /**
      * Judges the group without the copies of volumes on {@link GroupState#storage}. A member whose
      * volume cannot do without them counts as gone.
@@ -206,7 +177,7 @@ final class GroupEviction {
                                         && context.role().replication().factor() == 1
                                         && AcceptedPauses.endsWithReturn(state, pod));
         if (only.filter(pod -> AcceptedPauses.isAccepted(state, pod)).isPresent()) {
-            findings.warn(outage(gone, ACCEPTED, List.of()));
+            outage.warnOfAcceptedPause(gone, List.of());
         } else {
             judge(gone);
             only.ifPresent(pod -> findings.suggest(AcceptedPauses.remedy(context.view(), pod)));
@@ -277,7 +248,7 @@ final class GroupEviction {
             }
         }
         stoppedUntil.forEach((needed, operations) ->
-                judgeOutage(needed, operations, state.down(gone, after).names()));
+                outage.judge(needed, operations, state.down(gone, after).names()));
         lostByMissingVotes.forEach((lacking, operations) -> {
             DownMembers down = state.down(gone, after);
             findings.refused(
@@ -285,9 +256,11 @@ final class GroupEviction {
                     "%s would lose %s: %s short%s%s"
                             .formatted(
                                     state.name(),
-                                    named(operations),
+                                    GroupOutage.named(operations),
                                     Wording.count(lacking, state.hasWeights() ? "vote" : "member"),
-                                    list(". Already down: ", down.names()),
+                                    down.names().isEmpty()
+                                            ? ""
+                                            : ". Already down: " + String.join(", ", down.names()),
                                     because + state.facts()),
                     remedies.ofQuorum(gone, down, operations, needs, size));
         });
@@ -320,37 +293,6 @@ final class GroupEviction {
                                         && role.all().containsKey(gone.iterator().next()));
     }
 
-    private static String named(List<Operation> operations) {
-        return operations.stream()
-                .map(operation -> operation + "s")
-                .collect(Collectors.joining(" and "));
-    }
-
-    /**
-     * Judges operations that stop until the needed members run again. A restart on the same node is
-     * only a warning.
-     */
-    private void judgeOutage(Set<String> needed, List<Operation> operations, List<String> others) {
-        Set<String> here = new TreeSet<>();
-        Set<String> moving = new TreeSet<>();
-        for (PodState pod : members) {
-            if (needed.contains(pod.name())) {
-                boolean restarts =
-                        comeback == Comeback.HERE
-                                && (pod.claims().isEmpty()
-                                        || !UsableNodes.keepsDataAtHome(context, pod));
-                (restarts || staysWithNode(pod) ? here : moving).add(pod.name());
-            }
-        }
-        if (!here.isEmpty()) {
-            String when = comeback == Comeback.HERE ? "" : " again after the restart of the node";
-            findings.warn(outage(here, when, others));
-        }
-        if (!moving.isEmpty()) {
-            judgeMove(moving, operations, others);
-        }
-    }
-
     /**
      * Judges one operation.
      *
@@ -379,112 +321,6 @@ final class GroupEviction {
                                             String.join("; ", after.unknown())),
                             remedies.makeKnown());
         }
-    }
-
-    /**
-     * Checks that members without which the database stops can start on another node with their
-     * data.
-     */
-    private void judgeMove(Set<String> all, List<Operation> operations, List<String> others) {
-        Result result = Result.HOLD;
-        List<String> unknown = new ArrayList<>();
-        List<PodState> going = new ArrayList<>();
-        List<Remedy> moves = new ArrayList<>();
-        List<Remedy> pauses = new ArrayList<>();
-        for (PodState pod : members.stream().filter(each -> all.contains(each.name())).toList()) {
-            GroupBounds alone = GroupBounds.of(context, builder -> builder.addMovable(pod));
-            Result one = alone.restarts();
-            if (one != Result.HOLD && mayPause() && AcceptedPauses.isAccepted(state, pod)) {
-                findings.warn(outage(Set.of(pod.name()), ACCEPTED, others));
-                continue;
-            }
-            if (one == Result.HOLD && mayPause() && DrainedPods.migrates(context.view(), pod)) {
-                continue;
-            }
-            going.add(pod);
-            result = Result.worse(result, one);
-            unknown.addAll(alone.unknown());
-            if (one == Result.FAIL) {
-                moves.addAll(MoveRemedies.of(context, pod));
-            }
-            if (one != Result.HOLD
-                    && mayPause()
-                    && AcceptedPauses.endsWithReturn(state, pod)
-                    && needsOwnConsent(pod)) {
-                pauses.add(AcceptedPauses.remedy(context.view(), pod));
-            }
-        }
-        if (going.isEmpty()) {
-            return;
-        }
-        Set<String> gone =
-                going.stream().map(PodState::name).collect(Collectors.toCollection(TreeSet::new));
-        String names = String.join(" and ", gone);
-        switch (result) {
-            case HOLD -> {
-                String outage = outage(gone, " on another node", others);
-                Optional<Uncertainty> doubt =
-                        context.role().doubtOf(Result.FAIL).filter(_ -> state.reported().isEmpty());
-                if (comeback == Comeback.NEVER && doubt.isPresent()) {
-                    // A scale-down refuses every outage that is warned about. With an uncertain
-                    // role the outage is not certain, so the answer is unknown instead.
-                    findings.unknown(EvictionFindings.perhaps(outage, doubt.get()), List.of());
-                } else {
-                    findings.warn(outage);
-                }
-            }
-            case FAIL ->
-                    findings.refused(
-                            ReasonCode.QUORUM_LOST,
-                            "%s would lose %s: it needs all its members, and %s cannot %s another node%s"
-                                    .formatted(
-                                            state.name(),
-                                            named(operations),
-                                            names,
-                                            going.stream()
-                                                            .allMatch(pod ->
-                                                                    UsableNodes.keepsDataAtHome(
-                                                                            context, pod))
-                                                    ? "take the data to"
-                                                    : "run on",
-                                            state.facts()),
-                            Stream.concat(moves.stream(), pauses.stream()).toList());
-            case UNKNOWN ->
-                    findings.unknown(
-                            "whether %s can run on another node is unknown: %s"
-                                    .formatted(names, String.join("; ", unknown)),
-                            Stream.concat(
-                                            UnknownRemedies.of(context, going).stream(),
-                                            pauses.stream())
-                                    .toList());
-        }
-    }
-
-    /**
-     * Whether to advise accepting the pause. If the pod's data goes with it, the user must give
-     * {@code --accept-data-loss} anyway, and that covers the pause. The exception is a replaced
-     * node under an enforced policy, since the eviction webhook does not see the drain's options.
-     */
-    private boolean needsOwnConsent(PodState pod) {
-        return !new DeletedData(state).goesWith(pod)
-                || (state.replaced().isPresent() && context.policy().enforces(pod));
-    }
-
-    /**
-     * Only a drain may use an accepted pause. A move or an autoscaler would not bring the member
-     * back.
-     */
-    private boolean mayPause() {
-        return comeback == Comeback.AFTER_EVICTION || comeback == Comeback.AFTER_DRAIN;
-    }
-
-    private String outage(Set<String> gone, String where, List<String> others) {
-        return "%s is down until %s%s%s"
-                .formatted(
-                        state.name(),
-                        String.join(" and ", gone) + (gone.size() == 1 ? " runs" : " run"),
-                        where,
-                        list(" and these are back: ", others));
     }
 
     /**
@@ -524,9 +360,5 @@ final class GroupEviction {
                                         ? "it has more members than factor says"
                                         : String.join("; ", causes)),
                 onlyLarger ? List.of(remedies.raiseFactor(after)) : remedies.makeKnown());
-    }
-
-    private static String list(String title, List<String> names) {
-        return names.isEmpty() ? "" : title + String.join(", ", names);
     }
 }
