@@ -1,17 +1,22 @@
 package dev.holdfast.guard;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DatabaseFacts;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -82,6 +87,37 @@ class PolicyQueuesTest {
 
         assertThat(verdicts).allMatch(verdict -> verdict.join() instanceof Verdict.Allowed);
         assertThat(state.calls).containsExactly("list", "write p");
+    }
+
+    @Test
+    void ofAThousandEvictionsThatWaitedForFactsOneOfEachShardIsAllowed() throws IOException {
+        ClusterView view = shards(334, true).view();
+        SharedState state = new SharedState(view);
+        var newest =
+                new AtomicReference<>(
+                        view.apply(
+                                new Change.FactsPut(
+                                        "ns", DatabaseFacts.NONE.withPending(Set.of("ns/p")))));
+        Guard guard =
+                new Guard(
+                        state,
+                        _ -> requireNonNull(newest.get()),
+                        InstantSource.fixed(SharedState.NOW),
+                        turns::add);
+        List<CompletableFuture<Verdict>> verdicts = new ArrayList<>();
+        for (int i = 0; i < 3 * 334; i++) {
+            verdicts.add(guard.evict(view, "ns", "db-" + i, "", false));
+        }
+        requireNonNull(turns.poll()).run();
+        assertThat(verdicts).noneMatch(CompletableFuture::isDone);
+        assertThat(state.calls).doesNotContain("write p");
+
+        newest.set(view);
+        runUntil(verdicts);
+
+        assertThat(verdicts)
+                .filteredOn(verdict -> verdict.join() instanceof Verdict.Allowed)
+                .hasSize(334);
     }
 
     @Test
