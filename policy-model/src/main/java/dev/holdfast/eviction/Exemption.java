@@ -47,6 +47,11 @@ public record Exemption(Optional<Instant> until, String reason) {
                 .isPresent();
     }
 
+    /** Whether a refusal names an exemption as a way out. */
+    public static boolean isOfferedBy(Reason reason) {
+        return reason.remedies().stream().anyMatch(Remedy.Exempt.class::isInstance);
+    }
+
     /**
      * Turns each reason that offers an exemption into a warning. Reasons about the loss of data
      * never offer one, so they stay.
@@ -55,7 +60,7 @@ public record Exemption(Optional<Instant> until, String reason) {
         List<Reason> left = new ArrayList<>();
         List<String> outages = new ArrayList<>(answer.outages());
         for (Reason reason : answer.reasons()) {
-            if (reason.remedies().stream().anyMatch(Remedy.Exempt.class::isInstance)) {
+            if (isOfferedBy(reason)) {
                 outages.add(
                         "the annotation %s overrules this: %s"
                                 .formatted(WellKnown.MAY_GO_UNTIL, reason.message()));

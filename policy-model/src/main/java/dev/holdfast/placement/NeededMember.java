@@ -3,14 +3,18 @@ package dev.holdfast.placement;
 import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.quorum.ReplicaGroup.Question;
+import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.ExpectedMembers;
 import dev.holdfast.replica.GroupBounds;
 import dev.holdfast.replica.GroupBuilder;
 import dev.holdfast.replica.RoleContext;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.VolumeState.Copies.Listed;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -68,13 +72,28 @@ final class NeededMember {
 
     /**
      * A member that is starting counts as serving. One that was Ready and has stopped being Ready
-     * does not.
+     * does not, nor one whose volume may not attach.
      */
     private static void add(GroupBuilder builder, RoleContext role, PodState member) {
         boolean starts = member.node().isPresent() && member.past() != PodState.Past.WAS_READY;
         builder.addNow(
-                starts && !role.holdsNothing(member)
+                starts && !role.holdsNothing(member) && !needsCordonedNode(role.view(), member)
                         ? member.runningOn(member.node().orElseThrow())
                         : member);
+    }
+
+    /**
+     * Whether all current copies of one of a member's volumes are on cordoned nodes. A drain may
+     * have stopped the storage system there, and Longhorn still lists the replicas of a detached
+     * volume as healthy.
+     */
+    private static boolean needsCordonedNode(ClusterView view, PodState member) {
+        Predicate<String> cordoned =
+                name -> view.node(name) instanceof NodeState node && !node.schedulable();
+        return DataVolume.allOf(view, member).stream()
+                .anyMatch(data ->
+                        data.copies() instanceof Listed listed
+                                && listed.serving().anyMatch(cordoned)
+                                && listed.serving().allMatch(cordoned));
     }
 }

@@ -60,6 +60,11 @@ public record Goal(
                         lose, keep, Optional.of(factor == 1 ? After.Failover : After.Now), mayFail);
     }
 
+    /** This goal with every member where it is now. */
+    public Goal withoutFailover() {
+        return new Goal(lose, keep, Optional.of(After.Now), mayFail);
+    }
+
     /** For people, for example {@code lose 1 zone and 1 node}. */
     public String text() {
         return "lose " + amounts();

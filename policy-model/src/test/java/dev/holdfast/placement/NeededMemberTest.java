@@ -2,6 +2,7 @@ package dev.holdfast.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.policy.Amount;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
@@ -60,6 +61,18 @@ final class NeededMemberTest {
         cluster.change("db-1", pod -> pod.past = PodState.Past.NEVER_READY);
 
         assertThat(startsAtOnce()).isFalse();
+    }
+
+    @Test
+    void aMemberThatStartsCountsAsUpOnlyWithACopyOnANodeThatIsNotCordoned() {
+        fail("db-1");
+        cluster.change("db-1", pod -> pod.past = PodState.Past.NEVER_READY);
+
+        cluster.replicated("db-1", Amount.Word.One, "b1", "c1");
+        assertThat(startsAtOnce()).isFalse();
+
+        cluster.replicated("db-1", Amount.Word.One, "c1");
+        assertThat(startsAtOnce()).isTrue();
     }
 
     @Test

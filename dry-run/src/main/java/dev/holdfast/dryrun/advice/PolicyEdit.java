@@ -1,10 +1,12 @@
 package dev.holdfast.dryrun.advice;
 
 import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.document.DecodedPolicy;
 import dev.holdfast.policy.document.PolicyDecoder;
 import dev.holdfast.policy.document.PolicyEncoder;
+import dev.holdfast.quorum.QuorumNeeds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,9 +59,30 @@ final class PolicyEdit {
                                 .resized(edited.spec().roles().get(index), factor)
                                 .map(role -> {
                                     List<Role> roles = new ArrayList<>(edited.spec().roles());
-                                    roles.set(index, role);
+                                    roles.set(
+                                            index,
+                                            policy.generated()
+                                                    ? withGoalsOfPreset(
+                                                            policy.spec().roles().get(index), role)
+                                                    : role);
                                     return edited.withRoles(roles);
                                 }));
+    }
+
+    /**
+     * A preset lets a database wait for a failover only while it needs all its members. So the
+     * goals of two ZooKeeper members count a restart elsewhere, and those of three do not.
+     */
+    private static Role withGoalsOfPreset(Role before, Role after) {
+        return needsAll(before) && !needsAll(after)
+                ? after.withGoals(after.survive().stream().map(Goal::withoutFailover).toList())
+                : after;
+    }
+
+    private static boolean needsAll(Role role) {
+        int factor = role.replication().factor();
+        QuorumNeeds needs = QuorumNeeds.of(role, factor);
+        return Math.max(needs.write(), needs.acks()) >= factor;
     }
 
     /** Returns a mutable copy of a map, or an empty map for any other value. */

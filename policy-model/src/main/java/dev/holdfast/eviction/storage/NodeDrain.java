@@ -2,6 +2,7 @@ package dev.holdfast.eviction.storage;
 
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
+import dev.holdfast.eviction.Exemption;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.RiskRemedy;
@@ -39,7 +40,6 @@ public final class NodeDrain {
             ClusterView view, StorageDrain copies, String node, List<PodState> going, Instant now) {
         EvictionAnswer answer = Eviction.inDrain(view, going, now);
         if (answer.result() != EvictionResult.REFUSED) {
-
             EvictionAnswer ofCopies = copies.ofNode(node, going, now);
             if (answer.allowed() || ofCopies.result() == EvictionResult.REFUSED) {
                 answer = answer.and(ofCopies);
@@ -48,8 +48,9 @@ public final class NodeDrain {
                 // again. Only other databases add something.
                 answer = answer.and(copies.ofUnknownCopies(List.of(node), going));
             }
-        } else if (answer.reasons().stream().anyMatch(NodeDrain::offersPause)) {
-            // Nobody should accept a pause, and only then hear that the copies keep the node.
+        } else if (copies.withoutUselessExemptions(answer, List.of(node)).reasons().stream()
+                .anyMatch(reason -> offersPause(reason) || Exemption.isOfferedBy(reason))) {
+            // Nobody should accept an outage, and only then hear that the copies keep the node.
             EvictionAnswer ofCopies = copies.ofNode(node, going, now);
             if (ofCopies.result() == EvictionResult.REFUSED
                     && !ofCopies.reasons().stream().allMatch(NodeDrain::offersPause)) {
