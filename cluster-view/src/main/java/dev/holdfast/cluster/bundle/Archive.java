@@ -2,6 +2,7 @@ package dev.holdfast.cluster.bundle;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.holdfast.cluster.document.ByteLimit;
 import dev.holdfast.cluster.document.DocumentReader;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
 import java.io.EOFException;

@@ -2,6 +2,7 @@ package dev.holdfast.cluster.bundle;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.holdfast.cluster.document.ByteLimit;
 import dev.holdfast.cluster.document.DocumentReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -84,7 +84,7 @@ public final class DocumentReader {
     public static void read(InputStream in, String name, long maxBytes, ObjectSink sink)
             throws UnreadableDocumentException {
         try {
-            InputStream plain = new LimitedStream(unpacked(buffered(in)), maxBytes);
+            InputStream plain = new ByteLimit(unpacked(buffered(in)), maxBytes);
             parse(buffered(plain), name, sink);
         } catch (UnreadableDocumentException e) {
             throw e;

@@ -1,4 +1,4 @@
-package dev.holdfast.cluster.bundle;
+package dev.holdfast.cluster.document;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,22 +8,24 @@ import java.util.Optional;
  * Counts the bytes of a stream and fails past a limit. It keeps the first failure, which a parser
  * would hide in its own. Closing it leaves the stream open.
  */
-final class ByteLimit extends InputStream {
+public final class ByteLimit extends InputStream {
     private final InputStream in;
     private long count;
     private long limit;
     private Optional<IOException> failure = Optional.empty();
 
-    ByteLimit(InputStream in, long limit) {
+    public ByteLimit(InputStream in, long limit) {
         this.in = in;
         this.limit = limit;
     }
 
-    long count() {
+    /** Returns how many bytes were read so far. */
+    public long count() {
         return count;
     }
 
-    void limit(long bytes) {
+    /** Sets another limit, which counts from the start of the stream. */
+    public void limit(long bytes) {
         limit = bytes;
     }
 
