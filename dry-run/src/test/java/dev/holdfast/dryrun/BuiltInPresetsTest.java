@@ -5,6 +5,7 @@ import static dev.holdfast.presets.testkit.PresetExamples.cluster;
 import static dev.holdfast.presets.testkit.PresetExamples.example;
 import static dev.holdfast.presets.testkit.PresetExamples.having;
 import static dev.holdfast.presets.testkit.PresetExamples.policies;
+import static dev.holdfast.presets.testkit.PresetExamples.printedPolicies;
 import static dev.holdfast.presets.testkit.PresetExamples.results;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -18,7 +19,6 @@ import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.PresetResources;
-import dev.holdfast.presets.generate.Init;
 import dev.holdfast.presets.testkit.PresetExamples.Example;
 import dev.holdfast.reason.Severity;
 import dev.holdfast.view.Change;
@@ -59,9 +59,7 @@ final class BuiltInPresetsTest {
     @MethodSource("dev.holdfast.presets.testkit.PresetExamples#examples")
     void thePrintedPolicyIsAcceptedWhereTheDatabaseRuns(Example example) {
         ClusterView view = cluster(example);
-        String printed =
-                Init.of(Databases.of(view, Presets.builtIn(), PresetResources.NONE), _ -> true)
-                        .text();
+        String printed = printedPolicies(view, PresetResources.NONE);
 
         assertThat(printed.lines()).allMatch(line -> line.length() <= 100);
         Map<String, Object> document = YAML.readValue(printed, new TypeReference<>() {});
@@ -101,9 +99,7 @@ final class BuiltInPresetsTest {
                 example.resource() == null
                         ? PresetResources.NONE
                         : having(example, example.resource());
-        String policy =
-                Init.of(Databases.of(cluster(example), Presets.builtIn(), resources), _ -> true)
-                        .text();
+        String policy = printedPolicies(cluster(example), resources);
         String file = "docs/how-to/databases.md";
         String text = Files.readString(Committed.path(file));
         assertThat(text).containsIgnoringCase("## " + page + "\n");

@@ -28,24 +28,6 @@ public record WebhookSettings(
         Set<String> operators,
         Optional<FirstPods> firstPods,
         Optional<LocalityNamespaces> locality) {
-    /** With the entries of policies only. */
-    public WebhookSettings(
-            String namespace,
-            Address address,
-            boolean failClosed,
-            boolean ownScheduler,
-            List<StorageProfile.Pods> storage,
-            Set<String> operators) {
-        this(
-                namespace,
-                address,
-                failClosed,
-                ownScheduler,
-                storage,
-                operators,
-                Optional.empty(),
-                Optional.empty());
-    }
 
     public WebhookSettings {
         storage = List.copyOf(storage);

@@ -6,6 +6,7 @@ import dev.holdfast.controller.WebhookCoverage;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.view.ClusterView;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,16 @@ final class HookProbeKT extends RunningLeader {
     void aHookThatTheApiServerCannotCallIsToldWithoutItsKey() {
         String namespace = cluster.namespace();
         var nowhere = new WebhookSettings.Address.OfService("nowhere", 443);
-        var settings = new WebhookSettings(namespace, nowhere, true, true, List.of(), Set.of());
+        var settings =
+                new WebhookSettings(
+                        namespace,
+                        nowhere,
+                        true,
+                        true,
+                        List.of(),
+                        Set.of(),
+                        Optional.empty(),
+                        Optional.empty());
         ConfigurationPart part =
                 new Webhooks(settings, new WebhookAccess(authority, KEY), List.of())
                         .mutating("us")

@@ -74,7 +74,9 @@ public abstract class RunningLeader {
                                 true,
                                 true,
                                 List.of(),
-                                Set.of()),
+                                Set.of(),
+                                Optional.empty(),
+                                Optional.empty()),
                         () -> Optional.of(new WebhookAccess(authority, KEY)));
         statuses =
                 PolicyStatuses.of(

@@ -72,7 +72,9 @@ final class WebhookConfigurationsIT {
                                 true,
                                 true,
                                 List.of(),
-                                Set.of()),
+                                Set.of(),
+                                Optional.empty(),
+                                Optional.empty()),
                         () -> Optional.of(access),
                         () -> seconds.get() * 1_000_000_000);
     }

@@ -47,7 +47,9 @@ final class WebhookConfigurationsKT extends RunningLeader {
                                     true,
                                     ownScheduler,
                                     List.of(),
-                                    Set.of()),
+                                    Set.of(),
+                                    Optional.empty(),
+                                    Optional.empty()),
                             new WebhookAccess(authority, KEY),
                             many);
             MutatingWebhookConfiguration mutating = new MutatingWebhookConfiguration();
@@ -107,7 +109,9 @@ final class WebhookConfigurationsKT extends RunningLeader {
                                 true,
                                 true,
                                 List.of(),
-                                Set.of()),
+                                Set.of(),
+                                Optional.empty(),
+                                Optional.empty()),
                         () -> Optional.of(new WebhookAccess(authority, KEY)));
         another.lead(view.get().view());
         assertThat(another.readBack()).contains(authority);
@@ -154,7 +158,9 @@ final class WebhookConfigurationsKT extends RunningLeader {
                                 false,
                                 true,
                                 List.of(),
-                                Set.of()),
+                                Set.of(),
+                                Optional.empty(),
+                                Optional.empty()),
                         new WebhookAccess(authority + authority, KEY),
                         greedy);
         List<ConfigurationPart> parts = webhooks.mutating("us");

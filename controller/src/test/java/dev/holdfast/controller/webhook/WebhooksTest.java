@@ -38,7 +38,9 @@ final class WebhooksTest {
                                     Optional.empty(),
                                     Optional.empty(),
                                     Optional.empty())),
-                    Set.of());
+                    Set.of(),
+                    Optional.empty(),
+                    Optional.empty());
 
     static final WebhookAccess ACCESS = new WebhookAccess("PEM", "/key");
 
@@ -146,7 +148,14 @@ final class WebhooksTest {
                 policy("shop", "pg", "enforcement: Enforce, selector: {matchLabels: {app: db}}");
         WebhookSettings open =
                 new WebhookSettings(
-                        "holdfast", SETTINGS.address(), false, true, List.of(), Set.of());
+                        "holdfast",
+                        SETTINGS.address(),
+                        false,
+                        true,
+                        List.of(),
+                        Set.of(),
+                        Optional.empty(),
+                        Optional.empty());
 
         assertThat(entries(SETTINGS, warning).getFirst()).containsEntry("failurePolicy", "Ignore");
         assertThat(entries(open, enforced).getFirst()).containsEntry("failurePolicy", "Ignore");
@@ -196,7 +205,14 @@ final class WebhooksTest {
                                 """));
         WebhookSettings open =
                 new WebhookSettings(
-                        "holdfast", SETTINGS.address(), false, true, List.of(), Set.of());
+                        "holdfast",
+                        SETTINGS.address(),
+                        false,
+                        true,
+                        List.of(),
+                        Set.of(),
+                        Optional.empty(),
+                        Optional.empty());
         assertThat(bindings(open, enforced))
                 .extracting(List::getFirst)
                 .containsExactly("Ignore", "Ignore");
@@ -222,7 +238,14 @@ final class WebhooksTest {
                 policy("shop", "pg", "enforcement: Enforce, selector: {matchLabels: {app: db}}");
         WebhookSettings without =
                 new WebhookSettings(
-                        "holdfast", SETTINGS.address(), true, false, List.of(), Set.of());
+                        "holdfast",
+                        SETTINGS.address(),
+                        true,
+                        false,
+                        List.of(),
+                        Set.of(),
+                        Optional.empty(),
+                        Optional.empty());
 
         assertThat(choices(SETTINGS, policy("blog", "db"))).isEmpty();
         assertThat(choices(SETTINGS, enforced))

@@ -45,13 +45,6 @@ public record Init(
         guesses = List.copyOf(guesses);
     }
 
-    /** For the databases whose keys are shown, as they are now. */
-    public static Init of(Databases databases, Predicate<String> shown) {
-        List<PolicyDraft> drafts = PolicyDrafts.of(databases, shown);
-        fix(drafts, databases.view());
-        return of(drafts, List.of());
-    }
-
     /**
      * For the databases of a cluster whose keys are shown. Where the leader keeps policies, these
      * are made as it makes them, have their names, and stay enforced.

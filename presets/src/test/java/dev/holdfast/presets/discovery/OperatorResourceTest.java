@@ -5,13 +5,13 @@ import static dev.holdfast.presets.testkit.PresetExamples.example;
 import static dev.holdfast.presets.testkit.PresetExamples.having;
 import static dev.holdfast.presets.testkit.PresetExamples.nodes;
 import static dev.holdfast.presets.testkit.PresetExamples.policies;
+import static dev.holdfast.presets.testkit.PresetExamples.printedPolicies;
 import static dev.holdfast.presets.testkit.PresetExamples.results;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.format.PresetResources;
-import dev.holdfast.presets.generate.Init;
 import dev.holdfast.presets.testkit.PresetExamples.Example;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.ClusterView;
@@ -125,7 +125,7 @@ final class OperatorResourceTest {
                                 "spec.kafka.config['min.insync.replicas']",
                                 "2\nmetadata: {name: other}\u001b[2J"));
 
-        assertThat(Init.of(kafka(resources), _ -> true).text().lines())
+        assertThat(printedPolicies(cluster(example("kafka")), resources).lines())
                 .noneMatch(line -> line.startsWith("metadata: {name: other}"))
                 .noneMatch(line -> line.contains("\u001b"));
     }
@@ -177,7 +177,7 @@ final class OperatorResourceTest {
 
         assertThat(results(databases.view(), policies(databases.view()).getFirst()))
                 .containsEntry("shards", List.of("FAIL", "FAIL"));
-        assertThat(Init.of(databases, _ -> true).text())
+        assertThat(printedPolicies(cluster(example), resources))
                 .contains("# Change this first: quorum.acks");
     }
 

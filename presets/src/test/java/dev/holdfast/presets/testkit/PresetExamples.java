@@ -2,8 +2,12 @@ package dev.holdfast.presets.testkit;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.document.ValuePath;
+import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.discovery.PresetMode;
 import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.presets.generate.Init;
 import dev.holdfast.presets.recognition.PolicyTree;
 import dev.holdfast.status.Survival;
 import dev.holdfast.status.Survival.RoleReport;
@@ -125,5 +129,17 @@ public final class PresetExamples {
             all.put(name, object);
         }
         return (_, _) -> Optional.of(all);
+    }
+
+    /** What {@code holdfast init} prints for a cluster. */
+    public static String printedPolicies(ClusterView view, PresetResources resources) {
+        return Init.of(
+                        view,
+                        Presets.builtIn(),
+                        resources,
+                        PresetMode.ALL,
+                        _ -> true,
+                        Enforcement.Warn)
+                .text();
     }
 }

@@ -62,7 +62,7 @@
   - {on: a1 b1 c1, labels: {cnpg.io/cluster: pay, cnpg.io/podRole: instance}}
   - {on: c1, labels: {cnpg.io/cluster: pay, cnpg.io/podRole: pooler}}
   survives: {postgres: [HOLD, HOLD]}
-  resource: {spec.instances: "3", spec.postgresql.synchronous.number: "1"}
+  resource: {metadata.name: pay, spec.instances: "3", spec.postgresql.synchronous.number: "1"}
 - preset: postgres-zalando
   pods:
   - {on: a1 a2, labels: {application: spilo, cluster-name: acid-pay}}
