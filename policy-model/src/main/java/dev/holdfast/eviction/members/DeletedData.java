@@ -339,15 +339,17 @@ public record DeletedData(GroupState state) {
     }
 
     /**
-     * Returns the group in which these pods are empty, and so is each member that may have
-     * restarted without its data.
+     * Returns the group in which these pods are empty, and so is each member that is down and may
+     * lack the data.
      */
     private GroupBounds afterDeleting(List<PodState> deleted) {
+        Set<String> names = deleted.stream().map(PodState::name).collect(Collectors.toSet());
+        boolean onlyTheyServed = wereOnlyOnesReady(deleted);
         return state.bounds(builder -> {
-            Set<String> names = deleted.stream().map(PodState::name).collect(Collectors.toSet());
             for (PodState pod : state.members()) {
                 if (names.contains(pod.name())
-                        || (!state.isUpAndSettled(pod) && !hasOwnVolume(pod))) {
+                        || (!state.isUpAndSettled(pod)
+                                && (onlyTheyServed || !hasOwnVolume(pod) || isUnfilled(pod)))) {
                     builder.addEmpty(pod);
                 } else {
                     builder.addNow(pod);
@@ -355,6 +357,30 @@ public record DeletedData(GroupState state) {
             }
             state.missing().forEach(builder::addMissing);
         });
+    }
+
+    /**
+     * Whether one of these pods has been Ready, and no other member's pod has. The others' volumes
+     * may then be left from before a scale-down or an uninstall, and lack all that was written
+     * since.
+     */
+    private boolean wereOnlyOnesReady(List<PodState> deleted) {
+        return state.reported().isEmpty()
+                && deleted.stream().anyMatch(pod -> pod.past() == PodState.Past.WAS_READY)
+                && state.members().stream()
+                        .filter(pod -> pod.past() != PodState.Past.NEVER_READY)
+                        .allMatch(pod -> has(deleted, pod));
+    }
+
+    /** Whether a member never served from its volumes, and no report knows better. */
+    private boolean isUnfilled(PodState pod) {
+        ClusterView view = state.context().view();
+        return state.reported().isEmpty()
+                && (MemberHistory.of(view, pod.namespace(), pod.name()).neverServed()
+                        || DataVolume.allOf(view, pod).stream()
+                                .map(DataVolume::volume)
+                                .anyMatch(volume ->
+                                        volume != null && DataVolume.isEmpty(view, volume)));
     }
 
     private static boolean has(List<PodState> pods, PodState member) {
