@@ -71,11 +71,11 @@ public record MemberHistory(@Nullable PodState pod, List<ClaimState> claims) {
         if (wasReady() || claims.size() < pod.claims().size()) {
             return false;
         }
-        boolean neverReady = pod.node().isEmpty() || pod.past() == PodState.Past.NEVER_READY;
+
         long created = pod.created();
         // A claim that is as young as the pod had no other pod before.
         return waitsForAVolume()
-                || (neverReady
+                || (pod.wasNeverReady()
                         && claims.stream()
                                 .allMatch(claim ->
                                         claim.created() > 0

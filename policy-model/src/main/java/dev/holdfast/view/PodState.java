@@ -291,6 +291,13 @@ public record PodState(
         WAS_READY
     }
 
+    /**
+     * Whether this pod has certainly never been Ready. One without a node has no status to tell.
+     */
+    public boolean wasNeverReady() {
+        return past == Past.NEVER_READY || (past == Past.UNKNOWN && node.isEmpty());
+    }
+
     /** Returns the labels without those that Holdfast itself writes on members. */
     public Map<String, String> labelsOfOthers() {
         Map<String, String> others = new HashMap<>(labels);

@@ -16,6 +16,7 @@ import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Members whose data goes with the pod. Those of {@link SmallCluster#db} have no claim. */
@@ -127,6 +128,10 @@ final class DeletedDataTest extends SixNodes {
 
         down(cluster, "db-1", PodState.Past.NEVER_READY);
         lastCopy(replaceDeadNode(cluster));
+
+        // That is how a Pending pod is read.
+        down(cluster, "db-1", PodState.Past.UNKNOWN);
+        lastCopy(replaceDeadNode(cluster.change("db-1", pod -> pod.node = Optional.empty())));
     }
 
     @Test

@@ -368,8 +368,7 @@ public record DeletedData(GroupState state) {
         return state.reported().isEmpty()
                 && deleted.stream().anyMatch(pod -> pod.past() == PodState.Past.WAS_READY)
                 && state.members().stream()
-                        .filter(pod -> pod.past() != PodState.Past.NEVER_READY)
-                        .allMatch(pod -> has(deleted, pod));
+                        .allMatch(pod -> pod.wasNeverReady() || has(deleted, pod));
     }
 
     /** Whether a member never served from its volumes, and no report knows better. */
