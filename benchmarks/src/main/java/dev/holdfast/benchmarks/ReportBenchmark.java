@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -117,7 +118,16 @@ public class ReportBenchmark {
             }
         }
         Target target =
-                new Target(NAMESPACE, "kafka", "Kafka", "kafka", pods, DatabaseAccess.PLAIN);
+                new Target(
+                        NAMESPACE,
+                        "kafka",
+                        "Kafka",
+                        "kafka",
+                        pods,
+                        DatabaseAccess.PLAIN,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty());
         return new DataReport(
                 NAMESPACE, "kafka", new ReportBuilder(target, List.of()).of(seen, NOW));
     }

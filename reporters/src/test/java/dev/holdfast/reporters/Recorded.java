@@ -130,7 +130,16 @@ public final class Recorded implements DatabaseConnection {
                         Optional.empty(),
                         Optional.empty(),
                         options);
-        return new Target(namespace, "recorded", "Recorded", "recorded", pods, access);
+        return new Target(
+                namespace,
+                "recorded",
+                "Recorded",
+                "recorded",
+                pods,
+                access,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** The report of one round; a failure is in it. */

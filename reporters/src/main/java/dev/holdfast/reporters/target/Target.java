@@ -31,26 +31,6 @@ public record Target(
         pods = List.copyOf(pods);
     }
 
-    /** One whose settings are in order. */
-    public Target(
-            String namespace,
-            String name,
-            String database,
-            String reporter,
-            List<Pod> pods,
-            DatabaseAccess access) {
-        this(
-                namespace,
-                name,
-                database,
-                reporter,
-                pods,
-                access,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
-    }
-
     /** {@code namespace/name}, unique in a cluster. */
     public String key() {
         return namespace + "/" + name;

@@ -139,7 +139,16 @@ public final class Layout {
     /** What a reporter is given. */
     public Target target(String database, String reporter, DatabaseAccess access) {
         List<Pod> pods = pods().stream().sorted().map(this::pod).toList();
-        return new Target(NAMESPACE, "db", database, reporter, pods, access);
+        return new Target(
+                NAMESPACE,
+                "db",
+                database,
+                reporter,
+                pods,
+                access,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     private Pod pod(String name) {

@@ -54,7 +54,16 @@ final class ReportLoopTest implements ReportStore {
                         "",
                         Map.of(),
                         Map.of());
-        return new Target("ns", name, "Test", "test", List.of(pod), DatabaseAccess.PLAIN);
+        return new Target(
+                "ns",
+                name,
+                "Test",
+                "test",
+                List.of(pod),
+                DatabaseAccess.PLAIN,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     private ReportLoop restart() {

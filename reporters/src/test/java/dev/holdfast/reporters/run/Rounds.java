@@ -108,7 +108,10 @@ abstract class Rounds {
                 "Test",
                 "none",
                 Recorded.pods("db", Math.max(1, servers.size())),
-                access);
+                access,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     ReportSpec report(Reporter reporter) {

@@ -51,7 +51,17 @@ final class SentinelSecretsTest {
                                 throw new IOException("Secret " + name + " may not be read");
                             },
                             () -> Recorded.NOW);
-            Target target = new Target("db", "db", "Redis", "redis-sentinel", pods, access);
+            Target target =
+                    new Target(
+                            "db",
+                            "db",
+                            "Redis",
+                            "redis-sentinel",
+                            pods,
+                            access,
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.empty());
             return round.ask(target, Optional.empty()).spec().failure();
         }
     }
