@@ -71,7 +71,6 @@ public record MemberHistory(@Nullable PodState pod, List<ClaimState> claims) {
         if (wasReady() || claims.size() < pod.claims().size()) {
             return false;
         }
-
         long created = pod.created();
         // A claim that is as young as the pod had no other pod before.
         return waitsForAVolume()
