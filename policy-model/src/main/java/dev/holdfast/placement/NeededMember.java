@@ -10,7 +10,6 @@ import dev.holdfast.replica.GroupBuilder;
 import dev.holdfast.replica.RoleContext;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.VolumeState.Copies.Listed;
@@ -89,7 +88,7 @@ final class NeededMember {
      */
     private static boolean needsCordonedNode(ClusterView view, PodState member) {
         Predicate<String> cordoned =
-                name -> view.node(name) instanceof NodeState node && !node.schedulable();
+                name -> Stream.ofNullable(view.node(name)).anyMatch(node -> !node.schedulable());
         return DataVolume.allOf(view, member).stream()
                 .anyMatch(data ->
                         data.copies() instanceof Listed listed
