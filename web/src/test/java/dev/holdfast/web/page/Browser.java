@@ -28,7 +28,9 @@ import tools.jackson.databind.json.JsonMapper;
 /** One tab of a real Chromium, driven by the DevTools protocol. For one thread. */
 final class Browser implements AutoCloseable {
     private static final JsonMapper JSON = new JsonMapper();
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    /** Ends a test that hangs. A page of 5,000 nodes takes long while other modules are tested. */
+    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private final Process process;
     private final HttpClient client = HttpClient.newHttpClient();
