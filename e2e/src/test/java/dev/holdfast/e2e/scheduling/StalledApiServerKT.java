@@ -69,7 +69,7 @@ class StalledApiServerKT {
             for (Running each : List.of(fail, ignore)) {
                 each.await("db-0 in the view", () -> sees(each, namespace));
                 assertThat(refused(filter(each, namespace))).contains("HF1007");
-                assertThat(age(each, "nodes", "")).isLessThan(5);
+                each.await("a young source", () -> age(each, "nodes", "") < 5);
             }
 
             proxy.stall();
