@@ -292,10 +292,11 @@ public record PodState(
     }
 
     /**
-     * Whether this pod has certainly never been Ready. One without a node has no status to tell.
+     * Whether this pod has certainly never been Ready. Its past is unknown until a kubelet takes
+     * it, and it is Pending that long: without a node, or on one whose kubelet is down.
      */
     public boolean wasNeverReady() {
-        return past == Past.NEVER_READY || (past == Past.UNKNOWN && node.isEmpty());
+        return past == Past.NEVER_READY || (past == Past.UNKNOWN && (node.isEmpty() || starting));
     }
 
     /** Returns the labels without those that Holdfast itself writes on members. */

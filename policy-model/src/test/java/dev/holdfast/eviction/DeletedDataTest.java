@@ -129,8 +129,10 @@ final class DeletedDataTest extends SixNodes {
         down(cluster, "db-1", PodState.Past.NEVER_READY);
         lastCopy(replaceDeadNode(cluster));
 
-        // That is how a Pending pod is read.
+        // A pod has no Ready condition until a kubelet takes it, whether it has a node or not.
         down(cluster, "db-1", PodState.Past.UNKNOWN);
+        lastCopy(replaceDeadNode(cluster.change("db-1", pod -> pod.starting = true)));
+        cluster.change("db-1", pod -> pod.starting = false);
         lastCopy(replaceDeadNode(cluster.change("db-1", pod -> pod.node = Optional.empty())));
     }
 
