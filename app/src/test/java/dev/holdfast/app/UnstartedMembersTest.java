@@ -44,7 +44,7 @@ final class UnstartedMembersTest {
     }
 
     /**
-     * @param unreadySinceDay 0 if no kubelet has taken the pod
+     * @param unreadySinceDay 0 if the status does not tell
      */
     @ParameterizedTest
     @CsvSource({
@@ -52,6 +52,7 @@ final class UnstartedMembersTest {
         "Pending, 2, true",
         "Running, 1, false",
         "Pending, 1, false",
+        "Running, 0, false",
         "Pending, 0, false"
     })
     void theOtherVolumeIsACopyOnlyIfItsPodHasBeenReady(

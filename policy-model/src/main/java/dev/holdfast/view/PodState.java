@@ -292,11 +292,10 @@ public record PodState(
     }
 
     /**
-     * Whether this pod has certainly never been Ready. Its past is unknown until a kubelet takes
-     * it, and it is Pending that long: without a node, or on one whose kubelet is down.
+     * Whether this pod has certainly never been Ready. One without a node has no status to tell.
      */
     public boolean wasNeverReady() {
-        return past == Past.NEVER_READY || (past == Past.UNKNOWN && (node.isEmpty() || starting));
+        return past == Past.NEVER_READY || (past == Past.UNKNOWN && node.isEmpty());
     }
 
     /** Returns the labels without those that Holdfast itself writes on members. */

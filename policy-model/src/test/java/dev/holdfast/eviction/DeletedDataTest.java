@@ -129,11 +129,18 @@ final class DeletedDataTest extends SixNodes {
         down(cluster, "db-1", PodState.Past.NEVER_READY);
         lastCopy(replaceDeadNode(cluster));
 
-        // A pod has no Ready condition until a kubelet takes it, whether it has a node or not.
         down(cluster, "db-1", PodState.Past.UNKNOWN);
-        lastCopy(replaceDeadNode(cluster.change("db-1", pod -> pod.starting = true)));
-        cluster.change("db-1", pod -> pod.starting = false);
+        lastCopy(replaceDeadNode(cluster));
         lastCopy(replaceDeadNode(cluster.change("db-1", pod -> pod.node = Optional.empty())));
+    }
+
+    /** After a reboot of its node, a pod that has served is Pending while init containers run. */
+    @Test
+    void aPendingPodOnANodeMayHoldTheLastCopyIfItsPastIsUnknown() {
+        SmallCluster cluster = cluster("replication: {factor: 1}").db("db-0@a1");
+        down(cluster, "db-0", PodState.Past.UNKNOWN);
+
+        lastCopy(evict(cluster.change("db-0", pod -> pod.starting = true), "db-0"));
     }
 
     @Test

@@ -101,6 +101,12 @@ public final class PodReader {
         }
         long started = Metadata.seconds(pod.at("status").at("startTime"));
         long changed = Metadata.seconds(ready.at("lastTransitionTime"));
+        // The pod is scheduled, but no kubelet has taken it, for example because its node is down.
+        if (started == 0
+                && !ready.isPresent()
+                && Metadata.isTrue(Metadata.condition(pod, "PodScheduled"))) {
+            return PodState.Past.NEVER_READY;
+        }
         if (started == 0 || changed == 0) {
             return PodState.Past.UNKNOWN;
         }

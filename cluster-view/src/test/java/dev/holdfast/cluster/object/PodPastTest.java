@@ -43,6 +43,21 @@ final class PodPastTest {
         assertThat(PodReader.read(Field.root(pod)).past()).isEqualTo(past);
     }
 
+    /** A dump without any condition may have been trimmed, and tells nothing. */
+    @ParameterizedTest
+    @CsvSource({"true, NEVER_READY", "false, UNKNOWN"})
+    void aScheduledPodThatNoKubeletHasTakenWasNeverReady(boolean scheduled, PodState.Past past) {
+        List<?> conditions =
+                scheduled ? List.of(Map.of("type", "PodScheduled", "status", "True")) : List.of();
+        Map<String, Object> pod =
+                Map.of(
+                        "metadata", Map.of("name", "db-0"),
+                        "spec", Map.of("nodeName", "n1"),
+                        "status", Map.of("phase", "Pending", "conditions", conditions));
+
+        assertThat(PodReader.ofTree(pod).past()).isEqualTo(past);
+    }
+
     @Test
     void aPodThatIsNotReadyForNoReasonWhileItsContainersAreWasReady() {
         List<?> conditions =

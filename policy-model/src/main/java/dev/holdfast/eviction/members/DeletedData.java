@@ -360,15 +360,16 @@ public record DeletedData(GroupState state) {
     }
 
     /**
-     * Whether one of these pods has been Ready, and no other member's pod has. The others' volumes
-     * may then be left from before a scale-down or an uninstall, and lack all that was written
-     * since.
+     * Whether one of these pods has been Ready, and no other member's pod is known to have been.
+     * The others' volumes may then be left from before a scale-down or an uninstall, and lack all
+     * that was written since.
      */
     private boolean wereOnlyOnesReady(List<PodState> deleted) {
         return state.reported().isEmpty()
                 && deleted.stream().anyMatch(pod -> pod.past() == PodState.Past.WAS_READY)
                 && state.members().stream()
-                        .allMatch(pod -> pod.wasNeverReady() || has(deleted, pod));
+                        .allMatch(
+                                pod -> pod.past() != PodState.Past.WAS_READY || has(deleted, pod));
     }
 
     /** Whether a member never served from its volumes, and no report knows better. */
