@@ -47,17 +47,9 @@ final class UnstartedMembersTest {
      * @param unreadySinceDay 0 if the status does not tell
      */
     @ParameterizedTest
-    @CsvSource({
-        "Running, 2, true",
-        "Pending, 2, true",
-        "Running, 1, false",
-        "Pending, 1, false",
-        "Running, 0, false",
-        "Pending, 0, false"
-    })
-    void theOtherVolumeIsACopyOnlyIfItsPodHasBeenReady(
-            String phase, int unreadySinceDay, boolean isCopy, @TempDir Path folder)
-            throws IOException {
+    @CsvSource({"Running, 2", "Pending, 2", "Running, 1", "Pending, 1", "Running, 0", "Pending, 0"})
+    void aMemberThatIsDownIsNoCopyWhateverItsPast(
+            String phase, int unreadySinceDay, @TempDir Path folder) throws IOException {
         String other = unreadySinceDay == 0 ? "phase: " + phase : unready(phase, unreadySinceDay);
         Path state =
                 Files.writeString(
@@ -68,7 +60,7 @@ final class UnstartedMembersTest {
 
         Run run = Run.of("drain-check", "n0", "--replace", "--state=" + state);
 
-        assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(isCopy ? 0 : 1);
-        assertThat(run.out()).contains(isCopy ? "n0 may be replaced" : "HF4009");
+        assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(1);
+        assertThat(run.out()).contains("HF4009", "--accept-data-loss db/db-0");
     }
 }

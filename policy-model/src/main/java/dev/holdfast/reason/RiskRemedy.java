@@ -78,4 +78,15 @@ public interface RiskRemedy extends Remedy {
                     + ShellCommand.of("--accept-data-loss", String.join(",", pods));
         }
     }
+
+    /**
+     * Only members with new volumes would keep some data, and nothing says that they are filled.
+     */
+    record TrustNewVolumes(List<String> members) implements RiskRemedy {
+        @Override
+        public String action() {
+            return "check in the database that all data has reached %s, then run the command again with --trust-new-volumes; or add --ask, where Holdfast can ask the database"
+                    .formatted(Remedy.names(members));
+        }
+    }
 }

@@ -266,9 +266,12 @@ public record DataVolume(
      * claim is not in the view, its name still reveals a generic ephemeral volume.
      */
     public boolean goesWith(PodState pod) {
-        return claim == null
-                ? mount.claim().equals(pod.name() + "-" + mount.volume())
-                : claim.deleted();
+        return claim == null ? isEphemeral(pod) : claim.deleted();
+    }
+
+    /** Whether the claim has the name that Kubernetes gives to a pod's generic ephemeral volume. */
+    public boolean isEphemeral(PodState pod) {
+        return mount.claim().equals(pod.name() + "-" + mount.volume());
     }
 
     /** Returns a clause that says why the place of the data is unknown, or null if it is known. */

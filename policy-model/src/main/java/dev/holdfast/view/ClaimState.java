@@ -105,6 +105,23 @@ public record ClaimState(
                 request);
     }
 
+    /** Returns this claim as if it had been created at another time. */
+    public ClaimState createdAt(long time) {
+        return new ClaimState(
+                namespace,
+                name,
+                uid,
+                labels,
+                volume,
+                selectedNode,
+                storageClass,
+                deleted,
+                time,
+                access,
+                restoring,
+                request);
+    }
+
     /** Returns this claim, bound to a volume. */
     public ClaimState boundTo(String bound) {
         return placed(Optional.of(bound), Optional.empty());

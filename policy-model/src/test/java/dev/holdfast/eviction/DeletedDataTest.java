@@ -4,7 +4,6 @@ import static dev.holdfast.testkit.Answers.NOW;
 import static dev.holdfast.testkit.Answers.evict;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.eviction.scaledown.Parking;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.reason.Reason;
@@ -16,7 +15,6 @@ import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Members whose data goes with the pod. Those of {@link SmallCluster#db} have no claim. */
@@ -102,36 +100,8 @@ final class DeletedDataTest extends SixNodes {
                 .isTrue();
     }
 
-    /** The node of {@code db-0} is dead, and is to be replaced. The other members are down. */
-    private static EvictionAnswer replaceDeadNode(SmallCluster cluster) {
-        cluster.change("db-0", pod -> pod.past = PodState.Past.WAS_READY)
-                .change("db-0", DeletedDataTest::unready)
-                .change(node -> node.notReady(1), "a1");
-        return Eviction.withReplacedNodes(
-                cluster.view(), List.of(cluster.pod("db-0")), NOW, "a1"::equals);
-    }
-
     private static void down(SmallCluster cluster, String member, PodState.Past past) {
         cluster.change(member, DeletedDataTest::unready).change(member, pod -> pod.past = past);
-    }
-
-    @Test
-    void anOldVolumeCountsAsACopyOnlyIfAnotherPodHasBeenReady() {
-        SmallCluster cluster =
-                cluster("replication: {factor: 2}")
-                        .db("db-0@a1", "db-1@b1")
-                        .local("db-0", "a1")
-                        .local("db-1", "b1");
-
-        down(cluster, "db-1", PodState.Past.WAS_READY);
-        assertThat(replaceDeadNode(cluster).allowed()).isTrue();
-
-        down(cluster, "db-1", PodState.Past.NEVER_READY);
-        lastCopy(replaceDeadNode(cluster));
-
-        down(cluster, "db-1", PodState.Past.UNKNOWN);
-        lastCopy(replaceDeadNode(cluster));
-        lastCopy(replaceDeadNode(cluster.change("db-1", pod -> pod.node = Optional.empty())));
     }
 
     /** After a reboot of its node, a pod that has served is Pending while init containers run. */

@@ -2,6 +2,7 @@ package dev.holdfast.app.act;
 
 import dev.holdfast.app.ask.ClusterReaderOptions;
 import dev.holdfast.app.ask.NodeSelection;
+import dev.holdfast.app.ask.ReplaceOption;
 import dev.holdfast.dryrun.NodeChoice;
 import dev.holdfast.dryrun.OutputFormat;
 import dev.holdfast.dryrun.Unanswerable;
@@ -124,6 +125,9 @@ public final class DrainCommand implements Callable<Integer> {
                     "with --replace: these pods or Deployments may lose the last copy of their data for good")
     private Set<String> lossOf = new TreeSet<>();
 
+    @Option(names = "--trust-new-volumes", description = ReplaceOption.TRUST_NEW_VOLUMES)
+    private boolean trustsNewVolumes;
+
     /** People type it for kubectl drain. */
     @Option(names = "--ignore-daemonsets", hidden = true)
     @SuppressWarnings("unused")
@@ -213,6 +217,7 @@ public final class DrainCommand implements Callable<Integer> {
         refuseIf(dashes && command.isEmpty(), "there is no command after --");
         refuseIf(max < 1 || parallel < 1, "--max and --parallel must be at least 1");
         refuseIf(timeout.filter(Duration::isZero).isPresent(), "--timeout must be above 0");
+        refuseIf(trustsNewVolumes && !replace, ReplaceOption.NEEDS_REPLACE);
         refuseIf(!lossOf.isEmpty() && !replace, "--accept-data-loss needs --replace");
         refuseIf(
                 !lossOf.stream().allMatch(pod -> pod.matches("[^/]+/[^/]+")),
@@ -254,7 +259,9 @@ public final class DrainCommand implements Callable<Integer> {
                         Flag.ALLOW_WORSE_PLACEMENT,
                         allowWorse,
                         Flag.ACCEPT_PAUSE,
-                        acceptPause);
+                        acceptPause,
+                        Flag.TRUST_NEW_VOLUMES,
+                        trustsNewVolumes);
         return new DrainOptions(
                 choice.toString(),
                 command,
@@ -267,6 +274,7 @@ public final class DrainCommand implements Callable<Integer> {
                                 ? Duration.ZERO
                                 : RESTART_WAIT),
                 given.keySet().stream().filter(given::get).collect(Collectors.toSet()),
-                lossOf);
+                lossOf,
+                0);
     }
 }

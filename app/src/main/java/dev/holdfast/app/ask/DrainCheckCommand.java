@@ -78,6 +78,7 @@ public final class DrainCheckCommand implements Callable<Integer> {
     public Integer call() throws CommandFailed, Unanswerable {
         checkArguments();
         ask.check(source, List.of(), server);
+        replace.check(server);
         return watch.ask(
                 this::answer,
                 source.isLive(List.of()),
@@ -156,7 +157,8 @@ public final class DrainCheckCommand implements Callable<Integer> {
         // The answer about one unknown name also says how a pod is named.
         List<String> nodes = names.size() == 1 ? names : NodeArguments.resolve(TAKES, choice, read);
         Questions cluster =
-                ask.of(read, source, PodState.onAnyOf(nodes), err).requiring(required.evidence());
+                replace.applyTo(ask.of(read, source, PodState.onAnyOf(nodes), err))
+                        .requiring(required.evidence());
         return choice.isAll()
                 ? Printout.of(cluster.drainEach(replace.isWanted()))
                 : Printout.of(cluster.drain(nodes, replace.isWanted()));

@@ -68,6 +68,7 @@ public final class WavesCommand implements Callable<Integer> {
         NodeChoice choice = selection.choice();
         NodeArguments.refuseFiles("waves takes nodes", choice.names());
         ask.check(source, List.of(), server);
+        replace.check(server);
         if (server.isAsked()) {
             Map<String, String> query = new LinkedHashMap<>(NodeQuery.of(choice));
             query.putAll(replace.query());
@@ -78,7 +79,8 @@ public final class WavesCommand implements Callable<Integer> {
         Questions read = source.cluster(List.of(), Optional.of(""), ExitCode.CANNOT_TELL, err);
         List<String> nodes = NodeArguments.resolve("waves takes nodes", choice, read);
         Questions cluster =
-                ask.of(read, source, PodState.onAnyOf(nodes), err).requiring(required.evidence());
+                replace.applyTo(ask.of(read, source, PodState.onAnyOf(nodes), err))
+                        .requiring(required.evidence());
         WaveOptions options =
                 new WaveOptions(nodes, max.orElse(WaveOptions.UNLIMITED), replace.isWanted());
         return output.print(out, err, Printout.of(cluster.waves(options)));

@@ -125,6 +125,7 @@ final class DatabaseGaugesTest extends StatusScene {
                                         Set.of("db-0", "db-1", "db-2"),
                                         Set.of(),
                                         Set.of(),
+                                        0,
                                         Map.of()),
                                 Set.of()));
         assertThat(statesOf(withUnready(SAFE, "db-0").apply(accepted))).containsExactly("at_risk");

@@ -2,6 +2,7 @@ package dev.holdfast.dryrun.drain;
 
 import dev.holdfast.dryrun.text.NodeNames;
 import dev.holdfast.eviction.storage.ReplacedCopy;
+import dev.holdfast.status.Wording;
 import dev.holdfast.view.VolumeState;
 import java.util.EnumMap;
 import java.util.List;
@@ -27,6 +28,7 @@ public record ReplacedCopies(List<ReplacedCopy> all) {
      *     volume
      * @param reason why the copy may go, or "none"
      * @param provenBy for the reason {@code other_copy}, the host with that copy
+     * @param members for the reason {@code database}, the members that have the data
      */
     public record Json(
             String node,
@@ -34,13 +36,14 @@ public record ReplacedCopies(List<ReplacedCopy> all) {
             boolean persistentVolume,
             Optional<String> claim,
             String reason,
-            Optional<String> provenBy) {}
+            Optional<String> provenBy,
+            Optional<List<String>> members) {}
 
     /** The reasons in the order of the summary. Their names in lower case are those in JSON. */
     private enum Why {
         NONE("without a reason to go"),
         OTHER_COPY("with a current copy on a host that stays"),
-        DATABASE("judged by the goals of a database"),
+        DATABASE("whose data other members have"),
         ACCEPTED("accepted with --accept-data-loss"),
         NEVER_WRITTEN("never written"),
         BEING_DELETED("being deleted by the storage system"),
@@ -61,7 +64,7 @@ public record ReplacedCopies(List<ReplacedCopy> all) {
         private static Why of(ReplacedCopy.Clearance clearance) {
             return switch (clearance) {
                 case ReplacedCopy.OtherCopy _ -> OTHER_COPY;
-                case ReplacedCopy.DatabaseDecides _ -> DATABASE;
+                case ReplacedCopy.OtherMembers _ -> DATABASE;
                 case ReplacedCopy.LossAccepted _ -> ACCEPTED;
                 case ReplacedCopy.NoData.NEVER_WRITTEN -> NEVER_WRITTEN;
                 case ReplacedCopy.NoData.BEING_DELETED -> BEING_DELETED;
@@ -91,8 +94,31 @@ public record ReplacedCopies(List<ReplacedCopy> all) {
                         NodeNames.of(nodes),
                         all.size() == 1 ? "1 copy of a volume" : all.size() + " copies of volumes",
                         counts.entrySet().stream()
-                                .map(count -> count.getValue() + " " + count.getKey().text)
+                                .map(count ->
+                                        count.getValue()
+                                                + " "
+                                                + count.getKey().text
+                                                + (count.getKey() == Why.DATABASE
+                                                        ? namedMembers()
+                                                        : ""))
                                 .collect(Collectors.joining(", ")));
+    }
+
+    private String namedMembers() {
+        List<String> names =
+                all.stream()
+                        .flatMap(copy -> membersOf(copy).orElse(List.of()).stream())
+                        .distinct()
+                        .sorted()
+                        .toList();
+        return names.isEmpty() ? "" : " (" + Wording.names(names) + ")";
+    }
+
+    private static Optional<List<String>> membersOf(ReplacedCopy copy) {
+        return copy.clearance().orElse(null)
+                        instanceof ReplacedCopy.OtherMembers(List<String> members)
+                ? Optional.of(members)
+                : Optional.empty();
     }
 
     /** Returns every copy for programs. */
@@ -108,7 +134,8 @@ public record ReplacedCopies(List<ReplacedCopy> all) {
                                 copy.clearance().orElse(null)
                                                 instanceof ReplacedCopy.OtherCopy(String host)
                                         ? Optional.of(host)
-                                        : Optional.empty()))
+                                        : Optional.empty(),
+                                membersOf(copy)))
                 .toList();
     }
 }

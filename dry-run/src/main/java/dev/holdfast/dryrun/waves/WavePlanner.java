@@ -98,7 +98,10 @@ final class WavePlanner {
         List<WaveDraft> drafts =
                 new ArrayList<>(new WaveSearch(rules, this::isBlocked).fewest(nodes));
         drafts.sort(Comparator.comparing(this::usesUpTargets).thenComparingInt(WaveDraft::leaders));
-        List<Wave> waves = explained(drafts);
+        List<Wave> waves = new ArrayList<>(explained(drafts));
+        RefilledMembers.firstStop(view, waves)
+                .ifPresent(stop ->
+                        waves.set(stop.wave(), waves.get(stop.wave()).warning(stop.text())));
         List<CandidateNode> going =
                 drafts.stream().flatMap(draft -> draft.nodes().stream()).toList();
         Optional<Waves.Slower> slower =

@@ -8,6 +8,7 @@ import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.discovery.Evidence;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The answer of {@code holdfast waves}: sets of nodes that may be drained at the same time, in the
@@ -59,6 +60,19 @@ public record Waves(
             List<String> warnings,
             Optional<ReplacedCopies> replaced,
             Optional<WaveBlocker> border) {
+        /** Returns this wave with one more warning. */
+        Wave warning(String text) {
+            return new Wave(
+                    nodes,
+                    zones,
+                    members,
+                    leaders,
+                    waiting,
+                    Stream.concat(warnings.stream(), Stream.of(text)).toList(),
+                    replaced,
+                    border);
+        }
+
         /** Returns this wave with another reason why the next is not a part of it. */
         public Wave before(WaveBlocker next) {
             return new Wave(

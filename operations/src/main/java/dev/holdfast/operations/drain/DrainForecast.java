@@ -4,10 +4,10 @@ import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.drain.DrainAssessor;
 import dev.holdfast.dryrun.drain.LostCopy;
 import dev.holdfast.dryrun.survive.UnknownWorkload;
+import dev.holdfast.dryrun.waves.RefilledMembers;
 import dev.holdfast.dryrun.waves.Waves;
 import dev.holdfast.dryrun.waves.WavesText;
 import dev.holdfast.operations.drain.DrainProgress.Event;
-import dev.holdfast.presets.facts.DrainConsent;
 import dev.holdfast.reason.RiskRemedy;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -43,8 +43,12 @@ final class DrainForecast {
             return;
         }
         DrainOptions options = context.options();
-        List<Waves.Blocked> blocked =
-                new ArrayList<>(NextWave.plan(state, nodes, options, false).blocked());
+        Waves plan = NextWave.plan(state, nodes, options, false);
+        RefilledMembers.firstStop(state.databases().view(), plan.waves())
+                .ifPresent(stop ->
+                        context.progress()
+                                .say(Event.note, stop.nodes(), "Warning: " + stop.text()));
+        List<Waves.Blocked> blocked = new ArrayList<>(plan.blocked());
         List<String> acceptable =
                 blocked.stream()
                         .filter(one ->
@@ -55,7 +59,7 @@ final class DrainForecast {
         if (!acceptable.isEmpty()) {
             // A node shows only its worst obstacle. Whoever accepts that one must not be surprised
             // by the next.
-            Questions accepted = state.accepting(new DrainConsent(true, true, options.lossOf()));
+            Questions accepted = state.accepting(options.consent().withEveryPause());
             List<Waves.Blocked> behind =
                     NextWave.plan(accepted, acceptable, options, false).blocked();
             behind.stream()

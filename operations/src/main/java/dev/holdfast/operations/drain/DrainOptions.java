@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.holdfast.dryrun.waves.WaveOptions;
 import dev.holdfast.presets.facts.DrainConsent;
+import dev.holdfast.view.ClusterView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import java.util.UUID;
  *     go away by itself
  * @param restartWait how long a node may take to go down after its command has ended
  * @param lossOf the workloads whose data may be lost, from {@code --accept-data-loss}
+ * @param checkedUntil as in {@link DrainConsent}; set by {@link #startingFrom}
  */
 public record DrainOptions(
         String selection,
@@ -32,7 +34,8 @@ public record DrainOptions(
         Duration patience,
         Duration restartWait,
         Set<Flag> flags,
-        Set<String> lossOf) {
+        Set<String> lossOf,
+        long checkedUntil) {
     /** The options without a value. */
     public enum Flag {
         REPLACE,
@@ -42,7 +45,8 @@ public record DrainOptions(
         START_OVER,
         SKIP_RECOVERY,
         ALLOW_WORSE_PLACEMENT,
-        ACCEPT_PAUSE
+        ACCEPT_PAUSE,
+        TRUST_NEW_VOLUMES
     }
 
     boolean has(Flag flag) {
@@ -50,7 +54,28 @@ public record DrainOptions(
     }
 
     DrainConsent consent() {
-        return new DrainConsent(has(Flag.ACCEPT_PAUSE), has(Flag.DELETE_EMPTYDIR_DATA), lossOf);
+        return new DrainConsent(
+                has(Flag.ACCEPT_PAUSE), has(Flag.DELETE_EMPTYDIR_DATA), lossOf, checkedUntil);
+    }
+
+    /**
+     * Returns these options with {@code --trust-new-volumes} limited to the volumes in the drain's
+     * first view.
+     */
+    DrainOptions startingFrom(ClusterView first) {
+        return has(Flag.TRUST_NEW_VOLUMES)
+                ? new DrainOptions(
+                        selection,
+                        command,
+                        max,
+                        parallel,
+                        timeout,
+                        patience,
+                        restartWait,
+                        flags,
+                        lossOf,
+                        consent().trustingVolumesIn(first).checkedUntil())
+                : this;
     }
 
     WaveOptions ofWaves(List<String> nodes, boolean advises) {

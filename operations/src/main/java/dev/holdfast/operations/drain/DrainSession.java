@@ -63,8 +63,9 @@ public final class DrainSession {
 
     /** Prints what the drain would do, and returns the exit code. */
     public int dryRun() throws CommandFailed, Unanswerable {
-        DrainDryRun dryRun = new DrainDryRun(options, format, out, err);
         Questions read = reader.read(err);
+        DrainDryRun dryRun =
+                new DrainDryRun(options.startingFrom(read.situation().view()), format, out, err);
         warnOfIdleConsent(read);
         if (!reader.isLive()) {
             List<String> chosen = choice.in(read.situation().view());
@@ -139,7 +140,7 @@ public final class DrainSession {
                     }
                     new Drain(
                                     new DrainContext(
-                                            options,
+                                            options.startingFrom(read.situation().view()),
                                             cluster,
                                             journal,
                                             new NodeProcesses(options.command(), progress),

@@ -1,6 +1,7 @@
 package dev.holdfast.operations.move;
 
 import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.TrustedVolumes;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
@@ -39,6 +40,8 @@ public final class MemberMove {
     private final MemberSteps steps;
     private final MoveEnvironment environment;
     private final boolean trustsNewVolumes;
+
+    private final TrustedVolumes trusted = new TrustedVolumes();
 
     public MemberMove(MemberSteps steps, MoveEnvironment environment, boolean trustsNewVolumes) {
         this.trustsNewVolumes = trustsNewVolumes;
@@ -131,10 +134,10 @@ public final class MemberMove {
     private MoveDecision ask(Questions cluster, Optional<MoveProgress> begun)
             throws CommandFailed, Unanswerable {
         if (begun.isEmpty()) {
-            return cluster.move(member.name(), Aim.BETTER_PLACE, trustsNewVolumes);
+            return trusting(cluster).move(member.name(), Aim.BETTER_PLACE, false);
         }
         if (!isUnderWay(begun.get())) {
-            return cluster.move(member.name(), begun.get().aim(), trustsNewVolumes);
+            return trusting(cluster).move(member.name(), begun.get().aim(), false);
         }
         // The StatefulSet may have made some claims again. The old data is not whole any more.
         MoveDecision decision = cluster.move(member.name(), Aim.ANY_PLACE, true);
@@ -142,6 +145,10 @@ public final class MemberMove {
         return decision instanceof Go go
                 ? go.deleting(claim -> claim.uid().equals(old.get(claim.name())))
                 : decision;
+    }
+
+    private Questions trusting(Questions cluster) {
+        return trustsNewVolumes ? trusted.in(cluster) : cluster;
     }
 
     private Go decide(Questions cluster, Optional<MoveProgress> begun)

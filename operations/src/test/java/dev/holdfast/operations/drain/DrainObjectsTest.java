@@ -102,7 +102,8 @@ final class DrainObjectsTest {
                         Duration.ZERO,
                         Duration.ZERO,
                         Set.of(),
-                        Set.of()));
+                        Set.of(),
+                        0));
     }
 
     @Test

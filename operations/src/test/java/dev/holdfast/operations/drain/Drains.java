@@ -44,15 +44,17 @@ abstract class Drains {
 
     private DrainOptions options(String selection, Flag... flags) {
         return new DrainOptions(
-                selection,
-                command,
-                max,
-                parallel,
-                Duration.ofMinutes(10),
-                Duration.ofMinutes(1),
-                Duration.ofSeconds(command.isEmpty() ? 0 : restartSeconds),
-                Set.of(flags),
-                lossOf);
+                        selection,
+                        command,
+                        max,
+                        parallel,
+                        Duration.ofMinutes(10),
+                        Duration.ofMinutes(1),
+                        Duration.ofSeconds(command.isEmpty() ? 0 : restartSeconds),
+                        Set.of(flags),
+                        lossOf,
+                        0)
+                .startingFrom(cluster.view());
     }
 
     /** The exit code of {@code --dry-run}. */

@@ -8,20 +8,18 @@ import dev.holdfast.policy.Role;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.RiskRemedy;
-import dev.holdfast.replica.Contradiction;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.GroupBounds;
 import dev.holdfast.replica.MemberHistory;
+import dev.holdfast.replica.RoleContext;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.AcceptedRisks;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.VolumeState;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,13 +32,15 @@ import org.jspecify.annotations.Nullable;
  * others have the data. If those are down, they may have restarted empty, so the eviction is
  * refused. A pod that is down may still hold the only copy, so its eviction is judged, too.
  *
+ * <p>If a node's disk is destroyed, only the {@link ProvingMembers} count as copies.
+ *
  * @param state the replica group: the members that hold the same data
  */
 public record DeletedData(GroupState state) {
 
     /** Whether deleting a member's pod deletes data. */
     boolean goesWith(PodState pod) {
-        if (!holdsData(pod)) {
+        if (!state.holdsData(pod)) {
             return false;
         }
         if (isInMemory() || goesWithNode(pod)) {
@@ -58,38 +58,11 @@ public record DeletedData(GroupState state) {
 
     /** Whether a member's data lies only on nodes that are replaced. */
     private boolean goesWithNode(PodState pod) {
-        Role first = state.context().firstRole(pod);
-        if (state.replaced().isEmpty()) {
-            return false;
-        }
-        Predicate<String> replaced = state.replaced().get();
-        ClusterView view = state.context().view();
-        // A policy that takes volumes as always there does not keep a local disk.
-        return pod.claims().isEmpty()
-                ? (!first.volume().isAlwaysAvailable() || pod.needs().storesOnNode())
-                        && pod.node()
-                                .or(() -> DrainedPods.awaitedNode(view, pod))
-                                .filter(replaced)
-                                .isPresent()
-                : DataVolume.of(view, first, pod).stream()
-                        .anyMatch(data -> liesOnlyOn(replaced, pod, data));
-    }
-
-    /** The local disk of a Ready pod is on its node, whatever the volume's affinity says. */
-    private boolean liesOnlyOn(Predicate<String> nodes, PodState pod, DataVolume data) {
-        ClusterView view = state.context().view();
-        @Nullable VolumeState volume = data.volume();
-        return (volume != null && DataVolume.liesOnlyOn(view, volume, nodes))
-                || (data.isOnOneNode()
-                        && Contradiction.isSeenReady(view, pod)
-                        && pod.node().filter(nodes).isPresent());
-    }
-
-    /** A report knows better than the labels who is a witness. */
-    private boolean holdsData(PodState pod) {
-        return state.reported()
-                .map(group -> group.report().hasDataOn(pod.name(), group.group()))
-                .orElseGet(() -> state.context().role().replication().data(pod.labels()) > 0);
+        RoleContext context = state.context();
+        return state.replaced()
+                .filter(nodes ->
+                        MemberDisks.lieOn(context.view(), context.firstRole(pod), pod, nodes))
+                .isPresent();
     }
 
     /**
@@ -125,19 +98,21 @@ public record DeletedData(GroupState state) {
     }
 
     /**
-     * Whether the pod still has data that its eviction deletes: it may have served, and its node
-     * may return.
+     * Whether the pod may have data that its eviction deletes. A disk that outlives pods always
+     * may. Data inside a pod needs a pod that may have served, on a node that may return.
      */
     boolean isHeldBy(PodState pod) {
+        if (!goesWith(pod)) {
+            return false;
+        }
+        if (goesWithNode(pod) && (!pod.claims().isEmpty() || pod.needs().storesOnNode())) {
+            return true;
+        }
         @Nullable NodeState node = pod.node().map(state.context().view()::node).orElse(null);
         boolean nodeMayReturn = node != null && !node.isOutOfService() && !pod.terminating();
-        // A pod that waits for the node of its hostPath has no claim that tells of its past.
-        boolean waitsForHostPath = pod.node().isEmpty() && pod.claims().isEmpty();
-        return goesWith(pod)
-                && (nodeMayReturn || goesWithNode(pod))
-                && (waitsForHostPath
-                        || !MemberHistory.of(state.context().view(), pod.namespace(), pod.name())
-                                .neverServed());
+        return (nodeMayReturn || goesWithNode(pod))
+                && !MemberHistory.of(state.context().view(), pod.namespace(), pod.name())
+                        .neverServed();
     }
 
     /**
@@ -145,40 +120,68 @@ public record DeletedData(GroupState state) {
      * the loss is accepted.
      */
     void judge(List<PodState> deleted, EvictionFindings findings) {
-        String group = state.name();
-        GroupBounds after = afterDeleting(deleted);
+        Optional<ProvingMembers> proof = proofFor(deleted);
+        GroupBounds after =
+                proof.map(ProvingMembers::bounds).orElseGet(() -> afterEviction(deleted));
         String names = Wording.names(deleted.stream().map(PodState::key).sorted().toList());
-        String with = deleted.stream().anyMatch(this::goesWithNode) ? "node" : "pod";
+        String with = proof.isPresent() ? "node" : "pod";
         String cause =
                 "the data of %s goes with %s"
                         .formatted(
                                 names, deleted.size() == 1 ? "its " + with : "their " + with + "s");
         switch (after.result(state.now(Operation.Data))) {
             case HOLD -> {
-                switch (quorumAfter(deleted, after)) {
+                if (!deleted.stream().allMatch(this::isLossAccepted)) {
+                    proof.ifPresent(members -> {
+                        members.againstNewVolumes(deleted)
+                                .ifPresent(why ->
+                                        findings.refused(
+                                                why.code(), why.message(), why.remedies()));
+                        findings.add(members.doubtOfStorage());
+                    });
+                }
+                switch (proof.map(members -> quorumAfter(deleted, members)).orElse(Result.HOLD)) {
                     case HOLD ->
                             findings.lose(cause + ", and must be copied from other members again");
                     case FAIL -> judgeLostQuorum(deleted, cause, findings);
                     case UNKNOWN -> unknown(cause, after, findings);
                 }
             }
-            case FAIL -> {
-                findings.dropOutages();
-                if (deleted.stream().allMatch(this::isLossAccepted)) {
-                    findings.lose(
-                            "%s loses data for good, which is accepted: %s"
-                                    .formatted(group, cause));
-                } else {
-                    findings.refused(
-                            ReasonCode.LAST_COPY,
-                            "%s would lose data for good: %s, and too few other members are known to have it%s"
-                                    .formatted(group, cause, state.facts()),
-                            Stream.concat(Stream.of(remedy(deleted)), howToAccept(deleted).stream())
-                                    .toList());
-                }
-            }
+            case FAIL -> judgeLoss(deleted, proof, cause, findings);
             case UNKNOWN -> unknown(cause, after, findings);
         }
+    }
+
+    /** Empty unless a disk is destroyed with one of these pods. */
+    private Optional<ProvingMembers> proofFor(List<PodState> deleted) {
+        return deleted.stream().anyMatch(this::goesWithNode)
+                ? Optional.of(new ProvingMembers(state, deleted))
+                : Optional.empty();
+    }
+
+    /** Refuses to delete data that too few other members have, unless that loss is accepted. */
+    private void judgeLoss(
+            List<PodState> deleted,
+            Optional<ProvingMembers> proof,
+            String cause,
+            EvictionFindings findings) {
+        findings.dropOutages();
+        if (deleted.stream().allMatch(this::isLossAccepted)) {
+            findings.lose(
+                    "%s loses data for good, which is accepted: %s".formatted(state.name(), cause));
+            return;
+        }
+        Remedy remedy =
+                proof.flatMap(ProvingMembers::leavingRemedy).orElseGet(() -> remedy(deleted));
+        findings.refused(
+                ReasonCode.LAST_COPY,
+                "%s would lose data for good: %s, and too few other members are known to have it%s%s"
+                        .formatted(
+                                state.name(),
+                                cause,
+                                proof.map(ProvingMembers::leavingClause).orElse(""),
+                                state.facts()),
+                Stream.concat(Stream.of(remedy), howToAccept(deleted).stream()).toList());
     }
 
     private void unknown(String cause, GroupBounds after, EvictionFindings findings) {
@@ -192,10 +195,11 @@ public record DeletedData(GroupState state) {
      * Whether the other members form a quorum. This matters when the disk of a member that is down
      * is wiped: that disk may have been needed to restore the quorum.
      */
-    private Result quorumAfter(List<PodState> deleted, GroupBounds after) {
+    private Result quorumAfter(List<PodState> deleted, ProvingMembers members) {
         if (!deleted.stream().allMatch(pod -> goesWithNode(pod) && !state.mayServe(pod))) {
             return Result.HOLD;
         }
+        GroupBounds after = members.withDisksThatStay();
         List<Result> ways =
                 List.of(
                         after.result(state.now(Operation.Write)),
@@ -335,28 +339,25 @@ public record DeletedData(GroupState state) {
     }
 
     private boolean mayGoAlone(PodState pod) {
-        return afterDeleting(List.of(pod)).result(state.now(Operation.Data)) == Result.HOLD;
+        List<PodState> alone = List.of(pod);
+        return proofFor(alone)
+                        .map(ProvingMembers::bounds)
+                        .orElseGet(() -> afterEviction(alone))
+                        .result(state.now(Operation.Data))
+                == Result.HOLD;
     }
 
     /**
-     * Returns the group in which these pods are empty, and so is each member that is down and may
-     * lack the data.
+     * Returns the group after an eviction that destroys no node's disk. These pods are empty there,
+     * and so is each member that is down and may lack the data.
      */
-    private GroupBounds afterDeleting(List<PodState> deleted) {
+    private GroupBounds afterEviction(List<PodState> deleted) {
         Set<String> names = deleted.stream().map(PodState::name).collect(Collectors.toSet());
         boolean onlyTheyServed = wereOnlyOnesReady(deleted);
-        return state.bounds(builder -> {
-            for (PodState pod : state.members()) {
-                if (names.contains(pod.name())
-                        || (!state.isUpAndSettled(pod)
-                                && (onlyTheyServed || !hasOwnVolume(pod) || isUnfilled(pod)))) {
-                    builder.addEmpty(pod);
-                } else {
-                    builder.addNow(pod);
-                }
-            }
-            state.missing().forEach(builder::addMissing);
-        });
+        return state.withDataOn(pod ->
+                !names.contains(pod.name())
+                        && (state.isUpAndSettled(pod)
+                                || (!onlyTheyServed && hasOwnVolume(pod) && !isUnfilled(pod))));
     }
 
     /**
@@ -388,7 +389,7 @@ public record DeletedData(GroupState state) {
     }
 
     /** Whether the member's data outlives a restart of its pod. */
-    private boolean hasOwnVolume(PodState pod) {
+    boolean hasOwnVolume(PodState pod) {
         return state.context().firstRole(pod).volume().isAlwaysAvailable()
                 ? !goesWithNode(pod)
                 : !pod.claims().isEmpty() && !goesWith(pod);

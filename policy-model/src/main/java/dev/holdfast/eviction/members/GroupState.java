@@ -234,6 +234,26 @@ record GroupState(
                 : GroupBounds.of(context, addMembers);
     }
 
+    /** Builds the group in which some members are as they are now, and all others are empty. */
+    GroupBounds withDataOn(Predicate<PodState> hasData) {
+        return bounds(builder -> {
+            for (PodState pod : members) {
+                if (hasData.test(pod)) {
+                    builder.addNow(pod);
+                } else {
+                    builder.addEmpty(pod);
+                }
+            }
+            missing.forEach(builder::addMissing);
+        });
+    }
+
+    /** Whether a member is no witness. A report knows that better than the labels. */
+    boolean holdsData(PodState pod) {
+        return reported.map(its -> its.report().hasDataOn(pod.name(), its.group()))
+                .orElseGet(() -> context.role().replication().data(pod.labels()) > 0);
+    }
+
     /** Builds the group in which the named members are down, and so are those that are settling. */
     GroupBounds bounds(Set<String> gone, Optional<QuorumNeeds> needs) {
         return bounds(

@@ -51,6 +51,24 @@ final class JudgedGroups {
         this.judge = judge;
     }
 
+    /** Judges all groups of a member in all its roles. Returns false if no policy covers it. */
+    static boolean ofMember(
+            ClusterView view,
+            PodState pod,
+            Instant now,
+            EvictionFindings findings,
+            Consumer<GroupState> judge) {
+        boolean covered = false;
+        for (PolicyMembers policy : view.policiesOf(pod)) {
+            for (int role : policy.rolesOf(pod)) {
+                covered = true;
+                new JudgedGroups(view, policy, role, now, Optional.empty(), findings, judge)
+                        .of(pod);
+            }
+        }
+        return covered;
+    }
+
     /** Judges all groups of a member. */
     void of(PodState pod) {
         reportedOf(pod);

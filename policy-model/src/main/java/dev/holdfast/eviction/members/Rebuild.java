@@ -3,7 +3,6 @@ package dev.holdfast.eviction.members;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionFindings;
 import dev.holdfast.eviction.UnknownRemedies;
-import dev.holdfast.eviction.volume.WipedCopies;
 import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.reason.ReasonCode;
@@ -13,11 +12,9 @@ import dev.holdfast.replica.GroupBounds;
 import dev.holdfast.replica.ReportedGroup;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.ReportState;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -25,38 +22,33 @@ import java.util.Set;
  * other members. {@code holdfast move} asks this before it gives a pod new claims.
  *
  * <p>For example, one of three etcd members may start empty while the other two are Ready: they
- * have all data, and a quorum. Only members that are up and have settled count. The member itself
+ * have all data, and a quorum. Only the {@link ProvingMembers} count as copies. The member itself
  * may be running or not.
  */
 public final class Rebuild {
     private final PodState pod;
     private final GroupState state;
+    private final ProvingMembers proof;
     private final EvictionFindings found = new EvictionFindings();
 
     private Rebuild(PodState pod, GroupState state) {
         this.pod = pod;
         this.state = state;
+        this.proof = new ProvingMembers(state, List.of(pod));
     }
 
-    /** Judges the deletion of a member's data for all its replica groups. */
+    /**
+     * Judges the deletion of a member's data for all its replica groups. The age of the other
+     * members' volumes is left to {@link ProvingMembers#againstNewVolumes}.
+     */
     public static EvictionAnswer of(ClusterView view, PodState pod, Instant now) {
         EvictionFindings findings = new EvictionFindings();
-        boolean covered = false;
-        for (PolicyMembers policy : view.policiesOf(pod)) {
-            for (int role : policy.rolesOf(pod)) {
-                covered = true;
-                new JudgedGroups(
-                                view,
-                                policy,
-                                role,
-                                now,
-                                Optional.empty(),
-                                findings,
-                                group -> new Rebuild(pod, group).addTo(findings, now))
-                        .of(pod);
-            }
-        }
-        return covered
+        return JudgedGroups.ofMember(
+                        view,
+                        pod,
+                        now,
+                        findings,
+                        group -> new Rebuild(pod, group).addTo(findings, now))
                 ? findings.answer().about(view, List.of(pod))
                 : findings.answerWithoutPolicy(
                         "no policy covers " + pod.key(), UnknownRemedies.ofPolicy(view, pod));
@@ -71,19 +63,13 @@ public final class Rebuild {
 
     /** Judges one group, and adds the result to the findings. */
     private void addTo(EvictionFindings findings, Instant now) {
-        if (state.members().stream().anyMatch(this::isAskedPod)) {
+        if (state.reported().isEmpty() || state.members().stream().anyMatch(this::isAskedPod)) {
             judge();
         } else if (new DeletedData(state).mayHaveLostCopy(pod)) {
             new DeletedData(state).judgeLostCopies(List.of(pod), found);
         }
         doubtReports(now);
-        ClusterView view = state.context().view();
-        if (state.members().stream()
-                .filter(member -> !isAskedPod(member))
-                .flatMap(member -> DataVolume.allOf(view, member).stream())
-                .anyMatch(DataVolume::isListed)) {
-            found.add(WipedCopies.doubt(view));
-        }
+        found.add(proof.doubtOfStorage());
         NeededDatabases.notWorking(state.context())
                 .forEach(cause -> unknown(cause.text(), List.of(cause.remedy())));
         if (state.reported().isPresent()) {
@@ -103,16 +89,7 @@ public final class Rebuild {
      */
     private void judge() {
         GroupBounds after =
-                state.bounds(builder -> {
-                    for (PodState member : state.members()) {
-                        if (isAskedPod(member) || !state.isUpAndSettled(member)) {
-                            builder.addEmpty(member);
-                        } else {
-                            builder.addNow(member);
-                        }
-                    }
-                    state.missing().forEach(builder::addMissing);
-                });
+                state.withDataOn(member -> !isAskedPod(member) && state.isUpAndSettled(member));
         if (after.isLargerThanDeclared()) {
             unknown(
                     "it has more members than factor says, so it may be several groups",
@@ -121,7 +98,8 @@ public final class Rebuild {
         }
         for (Operation operation :
                 List.of(Operation.Data, Operation.Read, Operation.Write, Operation.Acked)) {
-            Result result = after.result(state.now(operation));
+            GroupBounds group = operation == Operation.Data ? proof.bounds() : after;
+            Result result = group.result(state.now(operation));
             if (result == Result.HOLD) {
                 continue;
             }
@@ -136,7 +114,7 @@ public final class Rebuild {
             if (result == Result.FAIL) {
                 refuse(operation);
             } else {
-                unknown(String.join("; ", after.unknown()), new GroupRemedies(state).makeKnown());
+                unknown(String.join("; ", group.unknown()), new GroupRemedies(state).makeKnown());
             }
             return;
         }
@@ -173,7 +151,9 @@ public final class Rebuild {
     private void refuse(Operation lost) {
         String why =
                 switch (lost) {
-                    case Data -> "too few other members are known to have its data";
+                    case Data ->
+                            "too few other members are known to have its data"
+                                    + proof.leavingClause();
                     case Read, Write -> "the other members do not serve without it";
                     case Acked -> "it may be the only member with the newest writes";
                 };
@@ -183,7 +163,9 @@ public final class Rebuild {
                         : ReasonCode.LAST_COPY,
                 "%s cannot rebuild %s: %s%s"
                         .formatted(state.name(), pod.name(), why, state.facts()),
-                remedy(lost));
+                proof.leavingRemedy()
+                        .filter(_ -> lost == Operation.Data)
+                        .orElseGet(() -> remedy(lost)));
     }
 
     /** Returns what to wait for, or what to change so that the others can refill the member. */

@@ -95,7 +95,7 @@ public final class JointDrain {
             ClusterView view, StorageDrain copies, Instant now, boolean replace) {
         VolumesByNode volumes = new VolumesByNode(view);
         Optional<ReplacedDisks> replaced =
-                replace ? Optional.of(new ReplacedDisks(view)) : Optional.empty();
+                replace ? Optional.of(new ReplacedDisks(view, now)) : Optional.empty();
         return new JointDrain(
                 new Shared(view, copies, volumes, now, replaced, new HashMap<>()),
                 view,
@@ -177,6 +177,9 @@ public final class JointDrain {
             // Copies that could not be read matter only if nothing else is against these nodes.
             if (allowed) {
                 note(shared.copies.ofUnknownCopies(more, List.of()));
+                shared.replaced.ifPresent(disks ->
+                        more.forEach(
+                                node -> note(disks.ofMembersDisks(node, allNodes::containsKey))));
             }
             return new Step(
                     new JointDrain(shared, view, allNodes, goingByPolicy),

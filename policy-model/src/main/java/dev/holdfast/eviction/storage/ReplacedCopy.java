@@ -1,6 +1,7 @@
 package dev.holdfast.eviction.storage;
 
 import dev.holdfast.view.VolumeState;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -20,9 +21,12 @@ public record ReplacedCopy(
     public record OtherCopy(String host) implements Clearance {}
 
     /**
-     * The volume is the data of a member. Whether its database can do without it is judged apart.
+     * The volume is the data of a member, and other members prove that data.
+     *
+     * @param members {@code namespace/name}, sorted. Empty if they are all outside the cluster, or
+     *     a report says that the volume has no data
      */
-    public record DatabaseDecides() implements Clearance {}
+    public record OtherMembers(List<String> members) implements Clearance {}
 
     /** The volume is the data of a member whose loss the user has accepted. */
     public record LossAccepted() implements Clearance {}

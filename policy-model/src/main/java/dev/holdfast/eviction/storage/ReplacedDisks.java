@@ -3,19 +3,22 @@ package dev.holdfast.eviction.storage;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionFindings;
 import dev.holdfast.eviction.UnknownRemedies;
-import dev.holdfast.eviction.members.DeletedData;
+import dev.holdfast.eviction.members.AcceptedPauses;
 import dev.holdfast.eviction.members.DrainedPods;
+import dev.holdfast.eviction.members.MemberDisks;
+import dev.holdfast.eviction.members.ProvingMembers;
 import dev.holdfast.eviction.storage.ReplacedCopy.Clearance;
 import dev.holdfast.eviction.volume.VolumeRepair;
 import dev.holdfast.eviction.volume.WipedCopies;
-import dev.holdfast.policy.Role;
 import dev.holdfast.reason.FactRemedy;
 import dev.holdfast.reason.Remedy;
+import dev.holdfast.reason.RiskRemedy;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copies;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,29 +26,30 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Accounts for everything on the disks of nodes that never come back. Each copy of a volume there
  * is a {@link ReplacedCopy}, and one without a clearance makes the answer unknown. For example, a
- * retained volume whose claim was deleted keeps the node with its only replica. {@link DeletedData}
- * judges the copies that are left to a database. Making one looks at every volume and pod.
+ * retained volume whose claim was deleted keeps the node with its only replica. The disk of a
+ * database's member needs {@link ProvingMembers}. Making one looks at every volume and pod.
  */
 final class ReplacedDisks {
 
     private final ClusterView view;
     private final NodeDisks disks;
+    private final Instant now;
 
     /** The Pending members with a hostPath, by the node that has their data. */
     private final Map<String, List<PodState>> waiting = new HashMap<>();
 
-    ReplacedDisks(ClusterView view) {
+    ReplacedDisks(ClusterView view, Instant now) {
         this.view = view;
+        this.now = now;
         this.disks = new NodeDisks(view);
         view.forEachPod(pod ->
                 DrainedPods.awaitedNode(view, pod)
-                        .filter(_ -> firstRoles(pod).findAny().isPresent())
+                        .filter(_ -> MemberDisks.firstRoles(view, pod).findAny().isPresent())
                         .ifPresent(node ->
                                 waiting.computeIfAbsent(node, _ -> new ArrayList<>()).add(pod)));
     }
@@ -56,31 +60,53 @@ final class ReplacedDisks {
      * @param replaced tests the names of all nodes that go
      */
     List<ReplacedCopy> copiesOn(String node, Predicate<String> replaced) {
-        return disks.on(node).stream()
-                .map(volume ->
-                        new ReplacedCopy(
-                                node,
-                                volume,
-                                Optional.ofNullable(view.claimOf(volume.name())),
-                                clearance(volume, replaced)))
-                .toList();
+        return disks.on(node).stream().map(volume -> copyOn(node, volume, replaced)).toList();
+    }
+
+    private ReplacedCopy copyOn(String node, VolumeState volume, Predicate<String> replaced) {
+        return new ReplacedCopy(
+                node,
+                volume,
+                Optional.ofNullable(view.claimOf(volume.name())),
+                clearance(volume, replaced));
     }
 
     /** Returns why a volume's copy may be destroyed, or empty if nothing says so. */
     private Optional<Clearance> clearance(VolumeState volume, Predicate<String> replaced) {
         Optional<String> proof = hostWithAllWrites(volume, replaced);
-        List<PodState> members = losingMembers(volume, replaced);
-        if (!members.isEmpty() && members.size() == view.usersOf(volume.name()).size()) {
-            return Optional.of(
-                    members.stream().allMatch(this::isLossAccepted)
-                            ? new ReplacedCopy.LossAccepted()
-                            : new ReplacedCopy.DatabaseDecides());
+        if (isLeftToMembers(volume, replaced)) {
+            return ofMembers(view.usersOf(volume.name()), replaced);
         }
         return NodeDisks.whyNoData(view, volume)
                 .<Clearance>map(fact -> fact)
                 .or(() ->
                         proof.filter(_ -> WipedCopies.doubt(view).allowed())
                                 .map(ReplacedCopy.OtherCopy::new));
+    }
+
+    /** Whether only members use a volume, and no copy of it stays. */
+    private boolean isLeftToMembers(VolumeState volume, Predicate<String> replaced) {
+        int members = losingMembers(volume, replaced).size();
+        return members > 0 && members == view.usersOf(volume.name()).size();
+    }
+
+    private Optional<Clearance> ofMembers(List<PodState> users, Predicate<String> replaced) {
+        List<Optional<List<String>>> proofs =
+                users.stream()
+                        .filter(pod -> !isLossAccepted(pod))
+                        .map(pod -> ProvingMembers.of(view, pod, replaced, now))
+                        .toList();
+        if (proofs.isEmpty()) {
+            return Optional.of(new ReplacedCopy.LossAccepted());
+        }
+        return proofs.contains(Optional.empty())
+                ? Optional.empty()
+                : Optional.of(
+                        new ReplacedCopy.OtherMembers(
+                                proofs.stream()
+                                        .flatMap(proof -> proof.orElseThrow().stream())
+                                        .distinct()
+                                        .toList()));
     }
 
     private Optional<String> hostWithAllWrites(VolumeState volume, Predicate<String> replaced) {
@@ -105,7 +131,8 @@ final class ReplacedDisks {
     }
 
     /**
-     * Judges the destruction of the copies on one more node.
+     * Judges the destruction of the copies on one more node, but for those that are left to the
+     * members of a database.
      *
      * @param replaced tests the names of all nodes that go
      * @param emptied gets the members that lose their data, wherever they run
@@ -113,9 +140,16 @@ final class ReplacedDisks {
     EvictionAnswer lose(String node, Predicate<String> replaced, Consumer<PodState> emptied) {
         waiting.getOrDefault(node, List.of()).forEach(emptied);
         EvictionFindings findings = new EvictionFindings();
-        for (ReplacedCopy copy : copiesOn(node, replaced)) {
-            losingMembers(copy.volume(), replaced).forEach(emptied);
-            warn(copy, findings);
+        for (VolumeState volume : disks.on(node)) {
+            losingMembers(volume, replaced).forEach(emptied);
+            if (isLeftToMembers(volume, replaced)) {
+                warn(node, volume, findings);
+                continue;
+            }
+            ReplacedCopy copy = copyOn(node, volume, replaced);
+            if (!(copy.clearance().orElse(null) instanceof ReplacedCopy.NoData)) {
+                warn(node, volume, findings);
+            }
             if (copy.clearance().isEmpty()) {
                 findings.add(
                         hostWithAllWrites(copy.volume(), replaced).isPresent()
@@ -126,21 +160,44 @@ final class ReplacedDisks {
         return findings.answer();
     }
 
+    /**
+     * Returns unknown for each member's disk on a node whose data no other members prove. Ask this
+     * once the members may go: a refusal of their eviction says better what is missing. It leaves
+     * out witnesses, exempted pods and members that seem new, whose disks need the proof all the
+     * same.
+     */
+    EvictionAnswer ofMembersDisks(String node, Predicate<String> replaced) {
+        EvictionFindings findings = new EvictionFindings();
+        for (VolumeState volume : disks.on(node)) {
+            if (isLeftToMembers(volume, replaced) && clearance(volume, replaced).isEmpty()) {
+                findings.unknown(
+                        "the data of %s would be lost with %s, and no other members prove that they have it"
+                                .formatted(VolumeRepair.subject(view, volume.name()), node),
+                        List.of(
+                                new Remedy.InWords(
+                                        "wait until the other members are Ready, or copy the data"),
+                                new RiskRemedy.AcceptLossWithNode(
+                                        view.usersOf(volume.name()).stream()
+                                                .map(AcceptedPauses::nameForLoss)
+                                                .distinct()
+                                                .sorted()
+                                                .toList())));
+            }
+        }
+        return findings.answer();
+    }
+
     /** Warns that a copy must be rebuilt, and if it may have writes that no other copy has. */
-    private void warn(ReplacedCopy copy, EvictionFindings findings) {
-        if (copy.volume().copies() instanceof Copies.Listed listed
-                && !(copy.clearance().orElse(null) instanceof ReplacedCopy.NoData)) {
+    private void warn(String node, VolumeState volume, EvictionFindings findings) {
+        if (volume.copies() instanceof Copies.Listed listed) {
             findings.lose(
                     "copies of volumes are lost, and the storage system must rebuild them before other nodes go");
-            if (listed.hasUnknownCopyOn(copy.node())
+            if (listed.hasUnknownCopyOn(node)
                     && listed.copies().stream()
-                            .noneMatch(one ->
-                                    one.node().equals(copy.node()) && one.past().wiped() > 0)) {
+                            .noneMatch(one -> one.node().equals(node) && one.past().wiped() > 0)) {
                 findings.lose(
                         "the copy of %s on %s has an unknown state, and may have writes that no other copy has"
-                                .formatted(
-                                        VolumeRepair.subject(view, copy.volume().name()),
-                                        copy.node()));
+                                .formatted(VolumeRepair.subject(view, volume.name()), node));
             }
         }
     }
@@ -223,16 +280,8 @@ final class ReplacedDisks {
         return findings.answer();
     }
 
-    private Stream<Role> firstRoles(PodState pod) {
-        return view.policiesOf(pod).stream()
-                .flatMap(policy ->
-                        policy.rolesOf(pod).stream()
-                                .limit(1)
-                                .map(role -> policy.roles().get(role).role()));
-    }
-
     private boolean isData(String volume, PodState pod) {
-        return firstRoles(pod)
+        return MemberDisks.firstRoles(view, pod)
                 .flatMap(role -> DataVolume.of(view, role, pod).stream())
                 .anyMatch(data -> is(volume, data));
     }

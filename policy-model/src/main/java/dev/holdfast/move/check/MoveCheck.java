@@ -3,7 +3,7 @@ package dev.holdfast.move.check;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.Eviction;
-import dev.holdfast.eviction.members.NewVolumes;
+import dev.holdfast.eviction.members.ProvingMembers;
 import dev.holdfast.eviction.members.Rebuild;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.move.MoveAnswer;
@@ -21,7 +21,6 @@ import dev.holdfast.reason.ToDo;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.MemberHistory;
 import dev.holdfast.replica.RoleHealth;
-import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
@@ -60,8 +59,7 @@ public final class MoveCheck {
     }
 
     /**
-     * @param trustsNewVolumes whether the user says that members with {@link NewVolumes} have all
-     *     the data
+     * @param trustsNewVolumes whether the user says that members with new volumes have all the data
      */
     public MoveCheck(
             ClusterView view,
@@ -343,17 +341,14 @@ public final class MoveCheck {
     }
 
     private Optional<Refused> againstNewVolumes(PodState pod) {
-        Set<String> others =
-                trustsNewVolumes ? Set.of() : NewVolumes.onlyOtherCopies(view, pod, now);
-        return others.isEmpty()
+        return trustsNewVolumes
                 ? Optional.empty()
-                : Optional.of(
-                        Refused.of(
-                                Cause.CANNOT_REBUILD,
-                                "%s may have the last full copy of its data: the volumes of %s are less than a day old, and no report calls them current"
-                                        .formatted(pod.name(), Wording.names(others)),
-                                ToDo.of(
-                                        "check in the database that they have all the data, then add --trust-new-volumes; or add --ask, where Holdfast can ask the database")));
+                : ProvingMembers.againstNewVolumes(view, pod, Optional.empty(), now)
+                        .map(why ->
+                                Refused.of(
+                                        Cause.CANNOT_REBUILD,
+                                        why.message(),
+                                        ToDo.of(why.remedies().getFirst())));
     }
 
     private Optional<Refused> againstEviction(PodState pod) {

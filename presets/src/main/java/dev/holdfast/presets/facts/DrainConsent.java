@@ -1,5 +1,9 @@
 package dev.holdfast.presets.facts;
 
+import dev.holdfast.replica.MemberHistory;
+import dev.holdfast.view.AcceptedRisks;
+import dev.holdfast.view.ClusterView;
+import java.util.LongSummaryStatistics;
 import java.util.Set;
 
 /**
@@ -10,12 +14,36 @@ import java.util.Set;
  * @param emptyDirs a pod whose pause is accepted may lose the data that no claim keeps
  * @param lossOf the pods or Deployments, {@code namespace/name}, whose last copy may go with a node
  *     that is replaced
+ * @param checkedUntil as in {@link AcceptedRisks}
  */
-public record DrainConsent(boolean pause, boolean emptyDirs, Set<String> lossOf) {
+public record DrainConsent(
+        boolean pause, boolean emptyDirs, Set<String> lossOf, long checkedUntil) {
     /** Nothing. */
-    public static final DrainConsent NONE = new DrainConsent(false, false, Set.of());
+    public static final DrainConsent NONE = new DrainConsent(false, false, Set.of(), 0);
 
     public DrainConsent {
         lossOf = Set.copyOf(lossOf);
+    }
+
+    /** Returns this consent with a pause of every pod, and the loss of their emptyDirs. */
+    public DrainConsent withEveryPause() {
+        return new DrainConsent(true, true, lossOf, checkedUntil);
+    }
+
+    /**
+     * Returns this consent with {@code --trust-new-volumes}. The user has checked what is in this
+     * view, and nothing that is created later. The times are the API server's, so the user's clock
+     * does not matter.
+     */
+    public DrainConsent trustingVolumesIn(ClusterView view) {
+        LongSummaryStatistics created = new LongSummaryStatistics();
+        created.accept(0);
+        view.forEachPod(pod -> {
+            created.accept(pod.created());
+            MemberHistory.of(view, pod.namespace(), pod.name())
+                    .claims()
+                    .forEach(claim -> created.accept(claim.created()));
+        });
+        return new DrainConsent(pause, emptyDirs, lossOf, created.getMax());
     }
 }

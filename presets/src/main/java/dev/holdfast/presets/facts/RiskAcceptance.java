@@ -80,7 +80,7 @@ public final class RiskAcceptance {
                 }
             }
         }
-        return new AcceptedRisks(pause, withPod, withNode, named);
+        return new AcceptedRisks(pause, withPod, withNode, consent.checkedUntil(), named);
     }
 
     /** Whether a pod, its StatefulSet or its Deployment has the annotation. */

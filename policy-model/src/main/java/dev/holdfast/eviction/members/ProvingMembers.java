@@ -1,0 +1,296 @@
+package dev.holdfast.eviction.members;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.EvictionFindings;
+import dev.holdfast.eviction.volume.WipedCopies;
+import dev.holdfast.policy.Goal.Operation;
+import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.reason.Reason;
+import dev.holdfast.reason.ReasonCode;
+import dev.holdfast.reason.Remedy;
+import dev.holdfast.reason.RiskRemedy;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.GroupBounds;
+import dev.holdfast.status.Wording;
+import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.VolumeRetention;
+import dev.holdfast.view.VolumeState;
+import dev.holdfast.view.VolumeState.Copies.Listed;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the members of a database that prove its data when another member's disk is destroyed.
+ * {@code holdfast drain --replace} and {@code holdfast move} both ask here.
+ *
+ * <p>A member counts if a fresh report calls it current, or else if it is Ready and has settled. It
+ * never counts while its node, its claim or its volume is about to go. What a pod did earlier
+ * proves nothing: a member that is down may have an empty disk, or the only full one.
+ *
+ * <p>A pod with a new volume is Ready long before it has copied all data. For example, if two of
+ * three Cassandra pods got new volumes an hour ago, the third may be the only one with all data. So
+ * members whose volumes are less than a day old are not enough, unless a report or the user vouches
+ * for them.
+ */
+public final class ProvingMembers {
+    /** How long a volume counts as possibly incomplete. */
+    private static final Duration NEW = Duration.ofDays(1);
+
+    private final GroupState state;
+    private final ClusterView view;
+    private final Set<String> emptiedNames;
+    private final List<PodState> counted = new ArrayList<>();
+
+    /** By name, why a member that has the data now will not keep it. */
+    private final Map<String, String> leaving = new TreeMap<>();
+
+    private final GroupBounds bounds;
+
+    /**
+     * Finds the proving members of one replica group.
+     *
+     * @param emptied the members whose data is destroyed
+     */
+    ProvingMembers(GroupState state, Collection<PodState> emptied) {
+        this.state = state;
+        this.view = state.context().view();
+        this.emptiedNames = emptied.stream().map(PodState::name).collect(Collectors.toSet());
+        for (PodState pod : state.members()) {
+            if (!emptiedNames.contains(pod.name()) && hasDataNow(pod) && !isInWave(pod)) {
+                whyLeaving(pod)
+                        .ifPresentOrElse(
+                                why -> leaving.put(pod.name(), why), () -> counted.add(pod));
+            }
+        }
+        this.bounds = boundsWithOnly(counted);
+    }
+
+    /**
+     * Returns the members that prove the data of a member whose disk goes with some nodes, as
+     * {@code namespace/name}. Empty if they do not prove all of it.
+     *
+     * @param replaced tests the names of those nodes
+     */
+    public static Optional<List<String>> of(
+            ClusterView view, PodState member, Predicate<String> replaced, Instant now) {
+        EvictionFindings findings = new EvictionFindings();
+        List<ProvingMembers> groups = ofGroups(view, member, Optional.of(replaced), now, findings);
+        return findings.hasReasons() || !groups.stream().allMatch(ProvingMembers::isProof)
+                ? Optional.empty()
+                : Optional.of(
+                        groups.stream()
+                                .flatMap(ProvingMembers::current)
+                                .map(PodState::key)
+                                .distinct()
+                                .sorted()
+                                .toList());
+    }
+
+    /**
+     * Returns a refusal if only members with new volumes would keep a member's data, and nobody
+     * vouches for them.
+     *
+     * @param replaced tests the names of the nodes whose disks are lost, if any are
+     */
+    public static Optional<Reason> againstNewVolumes(
+            ClusterView view, PodState member, Optional<Predicate<String>> replaced, Instant now) {
+        return ofGroups(view, member, replaced, now, new EvictionFindings()).stream()
+                .flatMap(group -> group.againstNewVolumes(List.of(member)).stream())
+                .findFirst();
+    }
+
+    private static List<ProvingMembers> ofGroups(
+            ClusterView view,
+            PodState member,
+            Optional<Predicate<String>> replaced,
+            Instant now,
+            EvictionFindings findings) {
+        List<ProvingMembers> groups = new ArrayList<>();
+        JudgedGroups.ofMember(
+                view,
+                member,
+                now,
+                findings,
+                group ->
+                        groups.add(new ProvingMembers(group.replacing(replaced), List.of(member))));
+        return groups;
+    }
+
+    /** Returns the group in which only the members that count have data. */
+    GroupBounds bounds() {
+        return bounds;
+    }
+
+    /**
+     * Returns the group in which members that are down keep their old disks, too. Such a disk
+     * proves no data, but still has the writes that its member has acknowledged.
+     */
+    GroupBounds withDisksThatStay() {
+        return state.withDataOn(pod ->
+                !emptiedNames.contains(pod.name())
+                        && !isInWave(pod)
+                        && whyLeaving(pod).isEmpty()
+                        && (hasDataNow(pod)
+                                || (new DeletedData(state).hasOwnVolume(pod)
+                                        && !isNew(pod)
+                                        && dataOf(pod).stream().noneMatch(DataVolume::unbound))));
+    }
+
+    private boolean isProof() {
+        return keepsData(bounds)
+                && unchecked().isEmpty()
+                && doubtOfStorage().allowed()
+                && state.lack().isEmpty()
+                && (state.reported().isPresent()
+                        || state.context().role().doubtOf(Result.HOLD).isEmpty());
+    }
+
+    /** Leaves out witnesses, and members that a report does not confirm. */
+    private Stream<PodState> current() {
+        List<String> doubted =
+                Stream.concat(state.behind(Set.of()).stream(), state.unconfirmed(Set.of()).stream())
+                        .toList();
+        return counted.stream()
+                .filter(pod -> state.holdsData(pod) && !doubted.contains(pod.name()));
+    }
+
+    /** Returns a refusal if the data of these members would be left only on new volumes. */
+    Optional<Reason> againstNewVolumes(List<PodState> emptied) {
+        List<String> unchecked = unchecked();
+        return unchecked.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Reason.of(
+                                ReasonCode.LAST_COPY,
+                                "%s may have the last full copy of its data: the volumes of %s are less than a day old, and no report calls them current"
+                                        .formatted(
+                                                Wording.names(
+                                                        emptied.stream()
+                                                                .map(PodState::key)
+                                                                .sorted()
+                                                                .toList()),
+                                                Wording.names(unchecked)),
+                                List.of(new RiskRemedy.TrustNewVolumes(unchecked))));
+    }
+
+    /** Returns the members with new volumes, sorted, if the older members lack some data. */
+    private List<String> unchecked() {
+        Map<Boolean, List<PodState>> byNew =
+                counted.stream().collect(Collectors.partitioningBy(this::isNew));
+        List<PodState> young = requireNonNull(byNew.get(true));
+        return young.isEmpty() || keepsData(boundsWithOnly(requireNonNull(byNew.get(false))))
+                ? List.of()
+                : young.stream().map(PodState::name).sorted().toList();
+    }
+
+    /**
+     * Returns unknown if the members' data is on copies whose storage system proves nothing now.
+     */
+    EvictionAnswer doubtOfStorage() {
+        return counted.stream().flatMap(pod -> dataOf(pod).stream()).anyMatch(DataVolume::isListed)
+                ? WipedCopies.doubt(view)
+                : EvictionAnswer.ALLOWED;
+    }
+
+    /** Returns a sentence to end a refusal with, if Ready members do not count. */
+    String leavingClause() {
+        return leaving.isEmpty()
+                ? ""
+                : ". Not counted: "
+                        + Wording.names(
+                                leaving.entrySet().stream()
+                                        .map(each -> each.getKey() + " (" + each.getValue() + ")")
+                                        .toList());
+    }
+
+    /** Returns the advice if Ready members do not count. */
+    Optional<Remedy> leavingRemedy() {
+        return Optional.<Remedy>of(
+                        new Remedy.InWords(
+                                "wait until the database has filled %s again, on nodes and claims that stay"
+                                        .formatted(Wording.names(leaving.keySet()))))
+                .filter(_ -> !leaving.isEmpty());
+    }
+
+    private boolean keepsData(GroupBounds group) {
+        return group.result(state.now(Operation.Data)) == Result.HOLD;
+    }
+
+    private GroupBounds boundsWithOnly(List<PodState> full) {
+        Set<String> names = full.stream().map(PodState::name).collect(Collectors.toSet());
+        return state.withDataOn(pod -> names.contains(pod.name()));
+    }
+
+    private boolean hasDataNow(PodState pod) {
+        return state.isUpAndSettled(pod)
+                || (isReportedCurrent(pod)
+                        && (state.context().isUp(pod) || new DeletedData(state).hasOwnVolume(pod)));
+    }
+
+    private boolean isReportedCurrent(PodState pod) {
+        return view.reportsOf(pod).stream()
+                .anyMatch(report ->
+                        report.isFresh(view.time())
+                                && report.vouchesFor(pod)
+                                && requireNonNull(report.member(pod.name())).current());
+    }
+
+    private boolean isInWave(PodState pod) {
+        return state.replaced().filter(wave -> runsOrStoresOn(pod, wave)).isPresent();
+    }
+
+    private Optional<String> whyLeaving(PodState pod) {
+        Predicate<String> removed = node -> Listed.isBeingRemoved(view, node);
+        if (runsOrStoresOn(pod, state.replaced().map(removed::or).orElse(removed))) {
+            return Optional.of("its node is being removed");
+        }
+        for (DataVolume data : dataOf(pod)) {
+            // An ephemeral claim lives as long as its pod, as an emptyDir does.
+            if (data.goesWith(pod) && !data.isEphemeral(pod)) {
+                return Optional.of("its claim is being deleted");
+            }
+            @Nullable VolumeState volume = data.volume();
+            if (volume != null && volume.retention() == VolumeRetention.BEING_DELETED) {
+                return Optional.of("its volume is being deleted");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean runsOrStoresOn(PodState pod, Predicate<String> nodes) {
+        return pod.node().filter(nodes).isPresent()
+                || MemberDisks.lieOn(view, state.context().firstRole(pod), pod, nodes);
+    }
+
+    /** A volume is as old as its claim, and data without a claim is as old as its pod. */
+    private boolean isNew(PodState pod) {
+        long created =
+                dataOf(pod).stream()
+                        .flatMap(data -> Stream.ofNullable(data.claim()))
+                        .mapToLong(ClaimState::created)
+                        .max()
+                        .orElse(pod.created());
+        return created > view.time().minus(NEW).getEpochSecond()
+                && created > view.facts(pod.namespace()).accepted().checkedUntil()
+                && !isReportedCurrent(pod);
+    }
+
+    private List<DataVolume> dataOf(PodState pod) {
+        return DataVolume.of(view, state.context().firstRole(pod), pod);
+    }
+}
