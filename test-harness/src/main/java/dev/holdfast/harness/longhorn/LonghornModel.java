@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * What Longhorn 1.12.1 does with the replicas of its volumes, and which disks really have the last
  * write. An attached volume takes a write after each change. Rebuilds go on only in {@link
- * #rebuild}, or in {@link #tick}, with which it also learns of its disks late. A replica on a wiped
- * disk that keeps its identity serves like any other, and is the source of each rebuild. For one
- * thread.
+ * #rebuild}, or in {@link #tick}, with which it also learns of its disks late. A replica that was
+ * stopped while its disk was wiped starts empty, serves like any other, and is the source of each
+ * rebuild. For one thread.
  */
 public final class LonghornModel {
     /** The CSI driver. */
@@ -47,6 +47,16 @@ public final class LonghornModel {
         boolean managerRuns = true;
         boolean diskWorks = true;
         int disks;
+
+        /**
+         * Whether an empty file system is where its lost disk was, so that replicas can start
+         * there.
+         */
+        boolean wiped;
+
+        /** Whether the disk was removed from Longhorn's Node. */
+        boolean diskRemoved;
+
         boolean evictionRequested;
         boolean closed;
 
@@ -130,7 +140,11 @@ public final class LonghornModel {
         }
 
         boolean canRun() {
-            return host.runs() && hasDisk();
+            return host.runs() && (hasDisk() || isWiped());
+        }
+
+        boolean isWiped() {
+            return host.wiped && disk.equals(host.disk());
         }
     }
 
@@ -231,34 +245,75 @@ public final class LonghornModel {
         write();
     }
 
+    /**
+     * The disk gets an empty file system. Longhorn puts no new replica there until the disk is
+     * added anew, but starts the stopped ones empty.
+     */
+    public void wipeDisk(String node) {
+        loseDisk(node);
+        host(node).wiped = true;
+        replicasOn(node).forEach(replica -> replica.hollow = true);
+    }
+
     /** An empty disk takes the place of a lost one. */
     public void replaceDisk(String node) {
         Host host = host(node);
         host.disks += host.diskWorks ? 0 : 1;
         host.diskWorks = true;
+        host.wiped = false;
+        host.diskRemoved = false;
     }
 
-    /** Takes a wiped disk into use again, as an administrator does: its replicas are deleted. */
+    /** Removes the disk from Longhorn's Node. {@link #replaceDisk} adds it again. */
+    public void removeDisk(String node) {
+        host(node).diskRemoved = true;
+        host(node).wiped = false;
+        loseDisk(node);
+    }
+
+    /**
+     * Takes a wiped disk into use again, as an administrator does: its replicas are deleted, as far
+     * as Longhorn allows.
+     */
     public void addDiskAnew(String node) {
         if (!host(node).diskWorks) {
-            volumes.values().forEach(volume -> volume.replicas.remove(node));
+            volumes().forEach(volume -> deleteReplica(volume, node));
             replaceDisk(node);
         }
+    }
+
+    private Stream<Replica> replicasOn(String node) {
+        return volumes.values().stream()
+                .flatMap(volume -> Stream.ofNullable(volume.replicas.get(node)));
+    }
+
+    /** The volumes that have a Replica on a node. */
+    public List<String> volumesOn(String node) {
+        return volumes().stream().filter(name -> volume(name).replicas.containsKey(node)).toList();
     }
 
     /** A wiped disk gets its longhorn-disk.cfg back. It turns Ready, and its replicas are empty. */
     public void restoreDiskIdentity(String node) {
         if (!host(node).diskWorks) {
-            volumes.values().stream()
-                    .flatMap(volume -> Stream.ofNullable(volume.replicas.get(node)))
-                    .forEach(replica -> replica.hollow = true);
+            replicasOn(node).forEach(replica -> replica.hollow = true);
             host(node).diskWorks = true;
+            host(node).wiped = false;
         }
     }
 
     /** Sets allowScheduling of a node to false. */
     public void close(String node) {
         host(node).closed = true;
+    }
+
+    /** Sets allowScheduling of a node to true. */
+    public void open(String node) {
+        host(node).closed = false;
+    }
+
+    /** Whether allowScheduling of a node is true. */
+    public boolean schedules(String node) {
+        return !host(node).closed && !host(node).evictionRequested;
     }
 
     /** Asks for all replicas of a node to move, or takes that back. */
@@ -328,13 +383,24 @@ public final class LonghornModel {
         volume(volume).wanted = replicas;
     }
 
-    /** Deletes a Replica. Longhorn's webhook refuses that for the last healthy one. */
-    public void deleteReplica(String name, String node) {
-        Map<String, Replica> replicas = volume(name).replicas;
-        if (replicas.values().stream()
-                .anyMatch(other -> other.isHealthy() && !other.host.name.equals(node))) {
-            replicas.remove(node);
+    /**
+     * Deletes a Replica, and returns false if Longhorn's webhook refuses that. It guards the last
+     * healthy Replica, unless its eviction is requested. A wiped Replica passes for healthy.
+     */
+    public boolean deleteReplica(String name, String node) {
+        Volume volume = volume(name);
+        List<String> guarded =
+                volume.replicas.values().stream()
+                        .filter(replica -> replica.isHealthy() && !isEvicted(volume, replica))
+                        .map(replica -> replica.host.name)
+                        .toList();
+        if (guarded.equals(List.of(node))) {
+            return false;
         }
+        if (volume.replicas.remove(node) != null && volume.lastWrite == 0) {
+            target(volume).ifPresent(host -> volume.replicas.put(host.name, new Replica(host)));
+        }
+        return true;
     }
 
     /** Deletes a volume with its replicas. */
@@ -355,6 +421,13 @@ public final class LonghornModel {
     /** Starts the engine of a volume on a node, if it can and has not. */
     public void attach(String name, String node) {
         Volume volume = volume(name);
+        if (volume.engine == null) {
+            // A pod that waits for a wiped node asks before that node's instance manager runs.
+            volume.replicas.values().stream()
+                    .filter(replica ->
+                            replica.isWiped() && replica.host.up && !replica.host.managerRuns)
+                    .forEach(this::fail);
+        }
         if (canAttach(name, node) && !host(node).equals(volume.engine)) {
             volume.engine = host(node);
             volume.forRebuild = false;
@@ -468,7 +541,10 @@ public final class LonghornModel {
                 volume.engine = null;
                 // Auto-salvage: the replicas that failed last count again once they can run.
                 replicas.stream()
-                        .filter(replica -> replica.canRun() && replica.write == volume.lastWrite)
+                        .filter(replica ->
+                                replica.host.runs()
+                                        && replica.hasDisk()
+                                        && replica.write == volume.lastWrite)
                         .forEach(replica -> replica.failedAt = "");
             } else if (volume.isServed()) {
                 volume.lastWrite++;
@@ -496,6 +572,13 @@ public final class LonghornModel {
                 .filter(replica -> replica.canRun() && replica.failedAt.isEmpty())
                 .map(replica -> replica.host.name)
                 .toList();
+    }
+
+    /** Whether an attached volume reads from a replica that lacks old data. */
+    public boolean servesEmptyReplica(String name) {
+        return volume(name).isServed()
+                && volume(name).replicas.values().stream()
+                        .anyMatch(replica -> replica.isHealthy() && replica.hollow);
     }
 
     /** Whether a volume is attached and takes writes. */

@@ -21,7 +21,10 @@ public final class LonghornObjects {
     /** How the name of a node's instance manager begins. */
     public static final String MANAGER = "instance-manager-";
 
-    private static final String VERSION = "longhorn.io/v1beta2";
+    /** The name of each node's only disk. */
+    static final String DISK = "default-disk";
+
+    static final String VERSION = "longhorn.io/v1beta2";
 
     private LonghornObjects() {}
 
@@ -114,9 +117,14 @@ public final class LonghornObjects {
                                 VERSION,
                                 "Replica",
                                 namespace,
-                                name + "-r-" + node,
+                                replicaName(name, node),
                                 fields(name, volume, replica, model.isEvicted(volume, replica)))));
         return all;
+    }
+
+    /** The name of a volume's Replica on a node. */
+    public static String replicaName(String volume, String node) {
+        return volume + "-r-" + node;
     }
 
     /** A volume with data is not Scheduled either while it needs one more replica. */
@@ -162,13 +170,23 @@ public final class LonghornObjects {
                         "allowScheduling",
                         !host.evictionRequested && !host.closed,
                         "evictionRequested",
-                        host.evictionRequested);
+                        host.evictionRequested,
+                        "disks",
+                        host.diskRemoved
+                                ? Map.of()
+                                : Map.of(
+                                        DISK,
+                                        Map.of(
+                                                "path",
+                                                "/var/lib/longhorn",
+                                                "allowScheduling",
+                                                true)));
         Map<String, Object> status =
                 Map.of(
                         "conditions",
                         readyUnless(host.up ? "" : "KubernetesNodeNotReady"),
                         "diskStatus",
-                        Map.of("default-disk", disk));
+                        host.diskRemoved ? Map.of() : Map.of(DISK, disk));
         return object(
                 VERSION, "Node", NAMESPACE, host.name, Map.of("spec", spec, "status", status));
     }

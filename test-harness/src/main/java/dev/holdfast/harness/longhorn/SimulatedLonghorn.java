@@ -33,8 +33,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs a {@link LonghornModel} on a control plane. It provisions the claims of one StorageClass,
  * attaches volumes where their pods are, and keeps Longhorn's objects, instance managers and
- * budgets. Those are there only while it has a volume. A simulated pod turns Ready whether its
- * volume works or not. Safe for concurrent use.
+ * budgets. Those are there only while it has a volume. It follows the {@link UserEdits} to them. A
+ * simulated pod turns Ready whether its volume works or not. Safe for concurrent use.
  */
 public final class SimulatedLonghorn {
     /** A node with this label has no Longhorn. */
@@ -48,6 +48,7 @@ public final class SimulatedLonghorn {
     private final String storageClass;
     private final int replicas;
     private final LonghornModel model = new LonghornModel(InstantSource.system());
+    private final UserEdits edits;
     private final SharedIndexInformer<Node> nodes;
     private final SharedIndexInformer<Pod> pods;
     private final SharedIndexInformer<PersistentVolumeClaim> claims;
@@ -67,6 +68,7 @@ public final class SimulatedLonghorn {
         this.client = client;
         this.storageClass = storageClass;
         this.replicas = replicas;
+        this.edits = new UserEdits(client, model);
         this.nodes = client.nodes().inform();
         this.pods = client.pods().inAnyNamespace().inform();
         this.claims = client.persistentVolumeClaims().inAnyNamespace().inform();
@@ -125,6 +127,7 @@ public final class SimulatedLonghorn {
             deleteAll();
             return;
         }
+        edits.follow(written.values());
         List<Node> all = nodes.getStore().list();
         boolean started = follow(all);
         List<Map<String, Object>> volumes = new ArrayList<>();
@@ -223,7 +226,7 @@ public final class SimulatedLonghorn {
                             requireNonNull(object.get("kind")),
                             requireNonNull(object.get("metadata")));
             if (!object.equals(left.remove(key))) {
-                resource(object).forceConflicts().serverSideApply();
+                resource(edits.guarded(object)).forceConflicts().serverSideApply();
                 written.put(key, object);
             }
         }
@@ -248,6 +251,7 @@ public final class SimulatedLonghorn {
     /** Stops it, and leaves its objects as they are. */
     public void stop() {
         thread.close();
+        edits.stop();
         nodes.stop();
         pods.stop();
         claims.stop();
