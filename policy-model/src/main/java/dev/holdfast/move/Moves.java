@@ -8,6 +8,8 @@ import dev.holdfast.move.StayReason.Cause;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.reason.ReasonCode;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.PodLocality;
 import dev.holdfast.replica.RoleHealth;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.replica.VolumeInUse;
@@ -20,6 +22,7 @@ import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Schedulers;
+import dev.holdfast.view.VolumeState.Copies.Listed;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -229,8 +232,16 @@ public final class Moves {
         if (from == null) {
             return Optional.of(stay(pod, Cause.NOT_RUNNING, wanted));
         }
+        List<DataVolume> required = PodLocality.required(view, pod);
         List<NodeState> attaching =
-                wanted.stream().filter(node -> UsableNodes.attaches(view, pod, node)).toList();
+                wanted.stream()
+                        .filter(node -> UsableNodes.attaches(view, pod, node))
+                        .filter(node ->
+                                required.stream()
+                                        .allMatch(data ->
+                                                !(data.copies() instanceof Listed listed)
+                                                        || listed.isLocalTo(view, node.name())))
+                        .toList();
         if (attaching.isEmpty() && !wanted.isEmpty()) {
             return Optional.of(stay(pod, Cause.VOLUME_CANNOT_FOLLOW, wanted));
         }

@@ -13,6 +13,8 @@ import dev.holdfast.operations.drain.DrainProgress.Event;
 import dev.holdfast.reason.HoldfastCommand;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ShellCommand;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
@@ -85,7 +87,10 @@ final class PlacementRepair {
                                 ? Optional.of(
                                         "kube-scheduler keeps placing "
                                                 + each.pod.name()
-                                                + " elsewhere; a policy with enforcement: Enforce prevents that")
+                                                + " elsewhere"
+                                                + (policy.enforces(each.pod)
+                                                        ? ""
+                                                        : "; a policy with enforcement: Enforce prevents that"))
                                 : obstacle(state, moves, each);
                 if (against.isEmpty()) {
                     chosen = Optional.of(each);
@@ -94,7 +99,10 @@ final class PlacementRepair {
                 obstacle = obstacle.or(() -> against);
             }
             if (chosen.isEmpty()) {
-                giveUp(worse.get(), obstacle.orElse("no move of one member helps"), candidates);
+                giveUp(
+                        worse.get(),
+                        obstacle.orElse("no move of one member helps"),
+                        fix(view, moves, candidates));
                 return state;
             }
             Optional<String> refusal = evict(state, chosen.get(), worse.get());
@@ -110,7 +118,7 @@ final class PlacementRepair {
                                 .await(chosen.get().to.subList(0, 1));
                 start = cluster.now();
             } else if (context.isOver(start, context.options().patience())) {
-                giveUp(worse.get(), refusal.get(), List.of(chosen.get()));
+                giveUp(worse.get(), refusal.get(), fix(view, moves, List.of(chosen.get())));
                 return state;
             } else {
                 context.progress()
@@ -222,28 +230,41 @@ final class PlacementRepair {
         return refusal;
     }
 
+    /** Returns what a person can do. {@code holdfast move} moves no copy of a storage system. */
+    private String fix(ClusterView view, Moves moves, List<Candidate> candidates) {
+        if (candidates.isEmpty()) {
+            return "To fix it, run: "
+                    + ShellCommand.of("holdfast", "advise", "-n", before.namespace());
+        }
+        Candidate first = candidates.getFirst();
+        boolean copyMustMove =
+                DataVolume.allOf(view, first.pod).stream().anyMatch(DataVolume::isListed)
+                        && moves.obstacle(first.pod, first.to)
+                                .filter(stay ->
+                                        stay.cause() == StayReason.Cause.VOLUME_CANNOT_FOLLOW)
+                                .isPresent();
+        return copyMustMove
+                ? "To fix it, have the storage system move a copy of the volumes of %s to one of these nodes, and then restart the pod: %s"
+                        .formatted(first.pod.key(), Wording.names(first.to))
+                : "To fix it, run: " + HoldfastCommand.move(before.namespace(), first.pod.name());
+    }
+
     /**
      * Stops the drain because a database stays worse placed, or only says so with {@code
      * --allow-worse-placement}.
      */
-    private void giveUp(String worse, String obstacle, List<Candidate> candidates)
-            throws CommandFailed {
+    private void giveUp(String worse, String obstacle, String fix) throws CommandFailed {
         String fact =
                 "%s is placed worse than before: %s. The drain cannot fix that: %s"
                         .formatted(before.policy(), worse, obstacle);
-        String command =
-                candidates.isEmpty()
-                        ? ShellCommand.of("holdfast", "advise", "-n", before.namespace())
-                        : HoldfastCommand.move(
-                                before.namespace(), candidates.getFirst().pod.name());
         if (!context.options().has(DrainOptions.Flag.ALLOW_WORSE_PLACEMENT)) {
             throw CommandFailed.ofLines(
                     ExitCode.NO,
                     List.of(
                             fact,
-                            "To fix it, run: " + command,
+                            fix,
                             "With --allow-worse-placement the drain goes on all the same."));
         }
-        context.progress().say(Event.note, List.of(), fact + ". To fix it, run: " + command);
+        context.progress().say(Event.note, List.of(), fact + ". " + fix);
     }
 }
