@@ -4,11 +4,13 @@ import dev.holdfast.eviction.volume.CopyMoves;
 import dev.holdfast.eviction.volume.VolumeQuorum;
 import dev.holdfast.policy.Role;
 import dev.holdfast.reason.Remedy;
+import dev.holdfast.replica.DataPins;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.PodLocality;
 import dev.holdfast.replica.RoleContext;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NamedPlaces;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
@@ -72,6 +74,12 @@ final class MoveRemedies {
         List<NodeAffinity> affinities = UsableNodes.volumeAffinities(view, pod);
         if (affinities.stream().anyMatch(affinity -> isLocal(view, affinity))) {
             return new Remedy.MoveVolume(pod.name());
+        }
+        if (NamedPlaces.of(DataPins.without(view, pod).constraints().affinity())
+                .isOne(NamedPlaces.Kind.Nodes)) {
+            return new Remedy.InWords(
+                    "change the nodeSelector or node affinity of %s, which names one node"
+                            .formatted(pod.name()));
         }
         NodeAffinity narrow = affinities.isEmpty() ? NodeAffinity.ANYWHERE : affinities.getFirst();
         boolean lacksCopy = false;
