@@ -158,6 +158,11 @@ public final class WellKnown {
     public static final String DRAIN_ADDED = "holdfast.dev/drain-added";
 
     /**
+     * On a Node of Longhorn: a drain has switched its scheduling off, and must switch it on again.
+     */
+    public static final String SCHEDULING_OFF = "holdfast.dev/scheduling-off";
+
+    /**
      * Annotation of a workload or of its operator's resource. With {@code true} it may be down
      * until its node is back.
      */

@@ -79,4 +79,22 @@ public final class Kubectl {
         return ShellCommand.of(
                 "kubectl", "annotate", "--overwrite", object, "-n", namespace, annotation);
     }
+
+    /**
+     * Returns the command that switches scheduling on for a Node of Longhorn, which a drain has
+     * closed.
+     */
+    public static String allowReplicas(String namespace, String node) {
+        return ShellCommand.of(
+                "kubectl",
+                "patch",
+                "nodes.longhorn.io",
+                node,
+                "-n",
+                namespace,
+                "--type=merge",
+                "-p",
+                "{\"metadata\":{\"annotations\":{\"%s\":null}},\"spec\":{\"allowScheduling\":true}}"
+                        .formatted(WellKnown.SCHEDULING_OFF));
+    }
 }

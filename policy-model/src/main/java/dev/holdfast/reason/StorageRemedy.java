@@ -195,14 +195,17 @@ public sealed interface StorageRemedy extends Remedy {
                                 ? ". Only if you have checked that the newer copies have all data, vouch for them"
                                 : "");
             }
-            return "delete the replica of %s on %s in %s, before the volume is attached again"
-                    .formatted(
-                            subject,
-                            Stream.of(newer, wiped)
-                                    .filter(nodes -> !nodes.isEmpty())
-                                    .map(nodes -> String.join(" and ", nodes))
-                                    .collect(Collectors.joining(" first, and then on ")),
-                            system);
+            return (newer.isEmpty()
+                            ? ""
+                            : "stop the pods of the volume, so that no rebuild begins, and ")
+                    + "delete the replica of %s on %s in %s, before the volume is attached again"
+                            .formatted(
+                                    subject,
+                                    Stream.of(newer, wiped)
+                                            .filter(nodes -> !nodes.isEmpty())
+                                            .map(nodes -> String.join(" and ", nodes))
+                                            .collect(Collectors.joining(" first, and then on ")),
+                                    system);
         }
 
         @Override
@@ -219,6 +222,32 @@ public sealed interface StorageRemedy extends Remedy {
                     "node",
                     node,
                     WellKnown.COPIES_INTACT + "=" + WellKnown.FILLED_UNTIL + filled);
+        }
+    }
+
+    /**
+     * A drain has wiped every copy of a volume, and the storage system may still serve it empty.
+     *
+     * @param move the command that gives the volume's member a new claim, if it has a member
+     */
+    record LastCopyWiped(String subject, List<String> nodes, Optional<String> move)
+            implements NoRebuild {
+        @Override
+        public String cause() {
+            return "the last copy of %s was on %s, which a drain has replaced"
+                    .formatted(subject, Remedy.names(nodes));
+        }
+
+        @Override
+        public String action() {
+            return move.isPresent()
+                    ? "give its member a new claim, which the other members then fill"
+                    : "restore the volume from a backup, or delete it with its claim to start empty";
+        }
+
+        @Override
+        public Optional<String> command() {
+            return move;
         }
     }
 

@@ -383,6 +383,27 @@ public record DataVolume(
     }
 
     /**
+     * Returns whether the storage system has no copy left from which the volume could serve: each
+     * has failed, or is on a node that was deleted or is out of service.
+     */
+    public boolean hasNoCopyLeft(ClusterView view) {
+        return volume != null
+                && volume.copies() instanceof Listed listed
+                && !listed.stale()
+                && !isEmpty(view, volume)
+                && listed.copies().stream()
+                        .filter(Copy::hasData)
+                        .allMatch(copy -> {
+                            @Nullable NodeState node = view.node(copy.node());
+                            return copy.state() == Copy.State.Stale
+                                    || copy.state() == Copy.State.DiskFailed
+                                    || (node == null
+                                            ? !listed.traits().outside()
+                                            : node.isOutOfService());
+                        });
+    }
+
+    /**
      * Returns whether a pod benefits from running on a node with a copy: the copies are listed, and
      * the pod does not reach them through a file server.
      */

@@ -43,6 +43,7 @@ final class Drain {
 
     private final DrainHistory history;
     private final NodeWaits waits;
+    private final ReplicaRemoval replicas;
     private final Instant start;
     private int finished;
 
@@ -65,6 +66,7 @@ final class Drain {
                 .forEach(node -> node.ifPresent(it -> known.put(it.name(), it)));
         this.history = new DrainHistory(options, known, context.journal().entries(), start);
         this.waits = new NodeWaits(context);
+        this.replicas = new ReplicaRemoval(context);
         selected.addAll(history.leftInWave());
     }
 
@@ -120,6 +122,8 @@ final class Drain {
             DrainForecast.tell(context, first, remaining, earlyWarnings);
             throw CommandFailed.ofLines(ExitCode.NO, lacking);
         }
+        replicas.prepare();
+        replicas.reopen();
         EarlierDrain earlier = new EarlierDrain(context, history);
         earlier.announce(selected);
         List<DrainNode> open = earlier.openWave(remaining);
@@ -165,6 +169,7 @@ final class Drain {
             progress.wave(names, " (goes on where it stopped)");
             new Wave(
                             context,
+                            replicas,
                             new WaveApproval(context, first, List.of()),
                             new StatelessWorkloads(first.situation(), first.databases()))
                     .run(
@@ -189,7 +194,7 @@ final class Drain {
                 : recover(
                         List.copyOf(wave),
                         before,
-                        VolumeBaseline.during(first.situation().view(), wave));
+                        VolumeBaseline.during(first.situation().view(), wave, options.replaces()));
     }
 
     /** Takes one wave after the other, until no node remains. */
@@ -232,7 +237,11 @@ final class Drain {
         next.warnings().stream()
                 .filter(warning -> !earlyWarnings.contains(warning))
                 .forEach(warning -> progress.say(Event.note, nodes, "Warning: " + warning));
-        new Wave(context, approval, new StatelessWorkloads(state.situation(), state.databases()))
+        new Wave(
+                        context,
+                        replicas,
+                        approval,
+                        new StatelessWorkloads(state.situation(), state.databases()))
                 .run(
                         members(
                                 state,

@@ -20,6 +20,7 @@ import java.util.function.Predicate;
 record DrainContext(
         DrainOptions options,
         DrainCluster cluster,
+        LonghornApi longhorn,
         DrainJournal journal,
         NodeCommands commands,
         NodeWrites marks,

@@ -188,6 +188,13 @@ final class DrainHistory {
                 .isPresent();
     }
 
+    /** Whether a node has gone down during a command that was not seen to end. */
+    boolean wasInterrupted(DrainNode node) {
+        return hasRun(node)
+                && !node.ready()
+                && node.mark().filter(mark -> mark.phase() == Phase.Running).isPresent();
+    }
+
     /** Returns the journal's entries whose unfinished wave a drain of these nodes takes over. */
     List<DrainJournal.Entry> adopted(Set<String> selected) {
         return entries.stream()

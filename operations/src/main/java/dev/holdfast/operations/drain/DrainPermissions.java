@@ -61,8 +61,8 @@ public final class DrainPermissions {
         return Permission.to(verb, "coordination.k8s.io", "leases").in(LeaseJournal.NAMESPACE);
     }
 
-    private static List<Permission> missing(PatientApi api, List<Permission> needed)
-            throws CommandFailed {
+    /** Returns those of some permissions that the user lacks. */
+    static List<Permission> missing(PatientApi api, List<Permission> needed) throws CommandFailed {
         List<Boolean> granted =
                 ParallelRequests.each(
                         needed,

@@ -142,6 +142,7 @@ public final class DrainSession {
                                     new DrainContext(
                                             options.startingFrom(read.situation().view()),
                                             cluster,
+                                            new ApiServerLonghorn(api, view),
                                             journal,
                                             new NodeProcesses(options.command(), progress),
                                             marks,

@@ -52,11 +52,19 @@ record EarlierDrain(DrainContext context, DrainHistory history) {
                                 .filter(node ->
                                         !(remaining.contains(node.name()) && history.hasRun(node)))
                                 .toList());
-        return ParallelRequests.each(
-                        history.inWave(remaining), node -> context.cluster().read(node.name()))
-                .stream()
-                .flatMap(Optional::stream)
-                .filter(node -> history.hasRun(node) || !node.serves())
-                .toList();
+        List<DrainNode> open =
+                ParallelRequests.each(
+                                history.inWave(remaining),
+                                node -> context.cluster().read(node.name()))
+                        .stream()
+                        .flatMap(Optional::stream)
+                        .filter(node -> history.hasRun(node) || !node.serves())
+                        .toList();
+        context.progress()
+                .about(
+                        Event.note,
+                        open.stream().filter(history::wasInterrupted).map(DrainNode::name).toList(),
+                        "An earlier drain stopped while its command ran for %s. The command is not run again, because the node has gone down since. If the node does not come back by itself, do the rest of the command's work yourself. Or press Ctrl-C, and drain only that node with --start-over");
+        return open;
     }
 }

@@ -8,6 +8,7 @@ import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copies.Listed;
 import dev.holdfast.view.VolumeState.Copy;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,8 +48,11 @@ record VolumeBaseline(Map<String, Integer> copies) {
     /**
      * Estimates the baseline of a wave that an earlier drain began. Each copy on its nodes, and
      * each rebuild, may be that wave's doing.
+     *
+     * @param replaced whether the wave may have deleted the copies on its nodes, so that they are
+     *     not listed any more
      */
-    static VolumeBaseline during(ClusterView view, Set<String> nodes) {
+    static VolumeBaseline during(ClusterView view, Set<String> nodes, boolean replaced) {
         return of(
                 view,
                 ALL_ONCE_KNOWN,
@@ -58,7 +62,10 @@ record VolumeBaseline(Map<String, Integer> copies) {
                                     .filter(node ->
                                             nodes.contains(node)
                                                     || listed.has(node, Copy.State.Rebuilding))
-                                    .collect(Collectors.toSet());
+                                    .collect(Collectors.toCollection(HashSet::new));
+                    if (replaced) {
+                        touched.addAll(nodes);
+                    }
                     return touched.isEmpty()
                             ? 0
                             : touched.size()

@@ -1,7 +1,9 @@
 package dev.holdfast.operations.drain;
 
 import static dev.holdfast.operations.drain.NodeSteps.names;
+import static java.util.Objects.requireNonNull;
 
+import dev.holdfast.dryrun.drain.ReplacedCopies;
 import dev.holdfast.dryrun.waves.StatelessWorkloads;
 import dev.holdfast.eviction.members.DrainedPods;
 import dev.holdfast.exit.CommandFailed;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -54,9 +57,17 @@ final class Wave {
     private final WaveApproval approval;
     private final NodeSteps steps;
     private final WaveEvictions evictions;
+    private final ReplicaRemoval replicas;
+    private Instant nextRemoval = Instant.MIN;
+    private final Set<String> announced = new HashSet<>();
     private Instant storagePolled = Instant.EPOCH;
 
-    Wave(DrainContext context, WaveApproval approval, StatelessWorkloads workloads) {
+    Wave(
+            DrainContext context,
+            ReplicaRemoval replicas,
+            WaveApproval approval,
+            StatelessWorkloads workloads) {
+        this.replicas = replicas;
         this.context = context;
         this.cluster = context.cluster();
         this.options = context.options();
@@ -123,6 +134,14 @@ final class Wave {
             steps.in(Stage.EMPTY).forEach(step -> step.enter(Stage.EMPTY));
             return;
         }
+        if (cluster.now().isBefore(nextRemoval)) {
+            return;
+        }
+        Instant start = cluster.now();
+        next = without(replicas.close(stillCordoned(next)), next, start);
+        if (next.isEmpty()) {
+            return;
+        }
         // The command takes down what no eviction could: the node's volume copies, its DaemonSet
         // pods, and pods that were scheduled in spite of the cordon. So the data is judged again.
         List<PodState> returnedPods =
@@ -136,6 +155,51 @@ final class Wave {
             steps.tell(next.getFirst(), refusal.get());
             return;
         }
+        if (options.replaces()) {
+            ReplacedCopies copies =
+                    approval.replacedCopies(steps.goingDown())
+                            .orElse(new ReplacedCopies(List.of()));
+            announce(next, copies);
+            next = without(replicas.remove(stillCordoned(next), copies), next, start);
+        }
+        if (!next.isEmpty()) {
+            start(next, returnedPods);
+        }
+    }
+
+    /** Leaves out the nodes that are gone or were uncordoned. Their commands will not run. */
+    private List<String> stillCordoned(List<NodeStep> some) {
+        return names(some).stream()
+                .filter(name ->
+                        Optional.ofNullable(cluster.nodes().get(name))
+                                .filter(node -> node.unschedulable() && node.isInWave())
+                                .isPresent())
+                .toList();
+    }
+
+    /** Says what holds some nodes up, and returns the others. */
+    private List<NodeStep> without(
+            Map<String, String> obstacles, List<NodeStep> some, Instant asked) {
+        for (NodeStep step : some) {
+            if (obstacles.containsKey(step.name)) {
+                steps.tell(step, requireNonNull(obstacles.get(step.name)));
+                nextRemoval =
+                        cluster.now().plus(context.retry(step.since)).plus(context.since(asked));
+            }
+        }
+        return some.stream().filter(step -> !obstacles.containsKey(step.name)).toList();
+    }
+
+    /** Says once for each node which copies of volumes go with it, before any is deleted. */
+    private void announce(List<NodeStep> next, ReplacedCopies copies) {
+        List<String> nodes = names(next).stream().filter(announced::add).toList();
+        if (!nodes.isEmpty()) {
+            progress.replacing(nodes, copies.on(nodes));
+        }
+    }
+
+    /** Starts the commands of nodes that were approved just now. */
+    private void start(List<NodeStep> next, List<PodState> returnedPods) throws CommandFailed {
         progress.about(
                 Event.note,
                 returnedPods.stream().map(pod -> pod.node().orElseThrow()).distinct().toList(),
@@ -161,9 +225,7 @@ final class Wave {
             }
         }
         if (options.replaces() && !started.isEmpty()) {
-            approval.replacedCopies(steps.goingDown())
-                    .ifPresent(copies ->
-                            progress.replacing(names(started), copies.on(names(started))));
+
             context.memory().wiping(names(started));
         }
         if (!options.command().isEmpty()) {
@@ -309,6 +371,7 @@ final class Wave {
                 Event.note,
                 after.stream().filter(DrainNode::unschedulable).map(DrainNode::name).toList(),
                 "Left cordoned, because somebody else did that: %s");
+        replicas.reopen();
     }
 
     /**
@@ -345,5 +408,8 @@ final class Wave {
                 Event.uncordoned,
                 after.stream().filter(node -> !node.unschedulable()).map(DrainNode::name).toList(),
                 "Uncordoned without running the command: %s");
+        if (!untouched.isEmpty()) {
+            replicas.reopen();
+        }
     }
 }

@@ -10,10 +10,13 @@ import dev.holdfast.operations.drain.DrainProgress.Event;
 import dev.holdfast.reason.HoldfastCommand;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.StorageRemedy;
+import dev.holdfast.replica.DataPins;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NamedPlaces;
+import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.VolumeState;
@@ -223,7 +226,6 @@ final class WaveRecovery {
                 }
                 Optional<String> stuck =
                         Optional.ofNullable(view.pod(role.namespace(), lag.member()))
-                                .filter(PodState::isPending)
                                 .flatMap(pod -> stuck(view, pod, role));
                 awaited.add(
                         new Awaited(
@@ -261,7 +263,7 @@ final class WaveRecovery {
     private boolean isGivenUp(ClusterView view, RoleBaseline role, String member) {
         @Nullable PodState pod = view.pod(role.namespace(), member);
         if (pod == null
-                || !pod.isPending()
+                || !(pod.isPending() || hasLostItsLastCopy(view, pod))
                 || !context.options().lossOf().contains(AcceptedPauses.nameForLoss(pod))) {
             return false;
         }
@@ -272,7 +274,9 @@ final class WaveRecovery {
                             List.of(),
                             "Not waiting for %s, whose data is lost.".formatted(pod.key())
                                     + DataVolume.allOf(view, pod).stream()
-                                            .filter(data -> data.hasLostItsNode(view))
+                                            .filter(data ->
+                                                    data.hasLostItsNode(view)
+                                                            || data.hasNoCopyLeft(view))
                                             .map(data ->
                                                     " To start it empty, run: "
                                                             + Kubectl.deleteWithClaim(
@@ -285,8 +289,22 @@ final class WaveRecovery {
         return true;
     }
 
-    /** Returns why a Pending member will not start by itself, and what to do. */
+    /** After a reboot, a storage system may still salvage copies that have all failed. */
+    private boolean hasLostItsLastCopy(ClusterView view, PodState pod) {
+        return context.options().replaces()
+                && DataVolume.allOf(view, pod).stream().anyMatch(data -> data.hasNoCopyLeft(view));
+    }
+
+    /** Returns why a member will not start by itself, and what to do. */
     private Optional<String> stuck(ClusterView view, PodState pod, RoleBaseline role) {
+        if (hasLostItsLastCopy(view, pod)) {
+            return Optional.of(
+                    "has lost the last copy of a volume. Start it empty: "
+                            + HoldfastCommand.move(pod.namespace(), pod.name()));
+        }
+        if (!pod.isPending()) {
+            return Optional.empty();
+        }
         // A zonal disk only waits for the first new node of its zone. A pod starts on a wiped
         // volume whose node is back, which only the watched view shows.
         boolean lost =
@@ -301,6 +319,12 @@ final class WaveRecovery {
             return Optional.of(
                     "has a volume that no node can attach. Add a node that can, or start it empty: "
                             + HoldfastCommand.move(pod.namespace(), pod.name()));
+        }
+        NodeAffinity own = DataPins.without(view, pod).constraints().affinity();
+        if (NamedPlaces.of(own).kind() == NamedPlaces.Kind.Nodes
+                && view.matching(own).length == 0) {
+            return Optional.of(
+                    "may run only on a node that is gone. Add a node of that name, or change its nodeSelector or node affinity");
         }
         return Optional.ofNullable(role.places().get(pod.name()))
                 .map(place -> view.node(place.node()))

@@ -145,7 +145,7 @@ final class CopiesTest extends Drains {
                         .copy("db-0", "a1", VolumeState.Copy.State.Rebuilding)
                         .view();
 
-        VolumeBaseline baseline = VolumeBaseline.during(silent, Set.of("a1"));
+        VolumeBaseline baseline = VolumeBaseline.during(silent, Set.of("a1"), false);
 
         assertThat(baseline.awaited(silent, false, false, false)).isEmpty();
         assertThat(baseline.awaited(rebuilding, false, false, false))

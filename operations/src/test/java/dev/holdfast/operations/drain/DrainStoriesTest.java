@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -68,6 +69,7 @@ final class DrainStoriesTest extends Drains {
                 deleteClaim(longhorn, volume);
             }
         }
+        longhorn.mayWrite = claims.nextInt(3) > 0;
         chooseCommand(longhorn);
         if (flags.isEmpty() && random.nextInt(3) == 0) {
             longhorn.model.close(some(nodes, 1).getFirst());
@@ -95,6 +97,9 @@ final class DrainStoriesTest extends Drains {
         cluster.command =
                 node -> {
                     if (wipes) {
+                        assertThat(longhorn.mayWrite ? longhorn.model.volumesOn(node) : List.of())
+                                .as("Replicas on %s:%n%s", node, out)
+                                .isEmpty();
                         longhorn.wipe(node);
                     }
                     if (reboots) {
@@ -128,7 +133,8 @@ final class DrainStoriesTest extends Drains {
     @ParameterizedTest
     @MethodSource("seeds")
     void aDrainThatTheDryRunAllowsEndsWellAlsoAfterACrash(long seed) throws CommandFailed {
-        List<String> nodes = chosen(setUp(seed));
+        LateLonghorn longhorn = setUp(seed);
+        List<String> nodes = chosen(longhorn);
         boolean allowed = dryRun(nodes, flags.toArray(Flag[]::new)) == ExitCode.OK;
         cluster.writes = random.nextBoolean() ? random.nextInt(30) : Integer.MAX_VALUE;
 
@@ -140,6 +146,9 @@ final class DrainStoriesTest extends Drains {
 
         assertThat(out.toString()).as("each pod is judged").doesNotContain("HF4004");
         assertThat(ended || !allowed).as("seed %d:%n%s", seed, out).isTrue();
+        assertThat(ended ? longhorn.closedByDrain : Set.of())
+                .as("scheduling is on again")
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -165,6 +174,7 @@ final class DrainStoriesTest extends Drains {
     void aDiskThatComesBackWithEmptyReplicasDoesNotLetTheLastWriteGo(long seed) {
         LateLonghorn longhorn = setUp(seed);
         longhorn.disksKeepTheirIdentity = true;
+        longhorn.mayWrite = false;
 
         for (String node : longhorn.model.nodes()) {
             endsWell(List.of(node), List.of());
@@ -180,6 +190,7 @@ final class DrainStoriesTest extends Drains {
     void anAdministratorWhoFollowsTheAdviceAndAddsReplicasLosesNoData(long seed) {
         LateLonghorn longhorn = setUp(seed);
         longhorn.disksKeepTheirIdentity = true;
+        longhorn.mayWrite = false;
         Administrator administrator = new Administrator(longhorn);
 
         for (String node : some(longhorn.model.nodes(), longhorn.model.nodes().size())) {

@@ -12,12 +12,15 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /** Runs drains of a {@link FakeCluster}. */
 abstract class Drains {
     static final List<String> SIX = List.of("a1", "a2", "b1", "b2", "c1", "c2");
     static final String ONE_EACH = "replication: {factor: 3}, survive: [{lose: {zone: 1}}]";
+
+    private static final LonghornApi NO_LONGHORN = new LateLonghorn(List.of());
 
     final StringWriter out = new StringWriter();
     FakeCluster cluster = new FakeCluster(pinned(ONE_EACH));
@@ -71,6 +74,7 @@ abstract class Drains {
                         new DrainContext(
                                 options,
                                 cluster,
+                                Objects.requireNonNullElse(cluster.longhorn, NO_LONGHORN),
                                 cluster,
                                 cluster,
                                 new NodeWrites(cluster, options),

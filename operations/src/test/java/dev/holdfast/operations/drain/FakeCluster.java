@@ -41,6 +41,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster whose time passes only in pauses. Its pods start again where the engine and their
@@ -96,6 +97,9 @@ final class FakeCluster implements DrainCluster, DrainJournal, NodeCommands {
     Runnable onSecond = () -> {};
 
     DisruptionBudgets budgets = DisruptionBudgets.NONE;
+
+    /** Null without Longhorn. */
+    @Nullable LonghornApi longhorn;
 
     /** How many more writes succeed. */
     int writes = Integer.MAX_VALUE;
@@ -367,7 +371,7 @@ final class FakeCluster implements DrainCluster, DrainJournal, NodeCommands {
                         .toString());
     }
 
-    private void count() {
+    synchronized void count() {
         if (writes-- <= 0) {
             throw new Crash();
         }

@@ -9,10 +9,13 @@ import dev.holdfast.cluster.storage.StorageProfiles;
 import dev.holdfast.cluster.storage.StorageReader;
 import dev.holdfast.harness.longhorn.LonghornModel;
 import dev.holdfast.harness.longhorn.LonghornObjects;
+import dev.holdfast.kube.Permission;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.VolumeState;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +28,7 @@ import java.util.stream.Stream;
  * The model of Longhorn in a {@link FakeCluster}. A drain learns of it through the real profile,
  * and some seconds late.
  */
-final class LateLonghorn {
+final class LateLonghorn implements LonghornApi {
     private static final int LAG_SECONDS = 3;
     private static final List<StorageProfile> PROFILE =
             StorageProfiles.builtIn().stream().filter(it -> it.name().equals("longhorn")).toList();
@@ -36,6 +39,21 @@ final class LateLonghorn {
 
     /** Whether a wiped disk comes back as the same disk, and not as a new one. */
     boolean disksKeepTheirIdentity;
+
+    /** Whether the drain's user may write Longhorn's objects. The role of 0.7.0 may not. */
+    boolean mayWrite = true;
+
+    /** Whether the command adds a wiped disk anew, as the manual's recipe does. */
+    boolean addsDisksAnew = true;
+
+    /** Why Longhorn's webhook refuses all writes; empty while it takes them. */
+    Optional<String> refusal = Optional.empty();
+
+    /** The nodes on which a drain has switched scheduling off. */
+    final Set<String> closedByDrain = new HashSet<>();
+
+    /** The Replicas on dead nodes whose deletion has begun. */
+    private final Set<String> deleting = new HashSet<>();
 
     /** The volumes whose claims were deleted. Their PersistentVolumes are retained. */
     private final Set<String> released = new HashSet<>();
@@ -57,6 +75,7 @@ final class LateLonghorn {
                                                 && model.keepsBudget(node))
                                 .map(_ -> "its budget keeps it");
         cluster.onSecond = this::second;
+        cluster.longhorn = this;
         second();
     }
 
@@ -110,12 +129,84 @@ final class LateLonghorn {
 
     /** A command that empties the disk at once. Longhorn gets it back a minute later. */
     void wipe(String node) {
-        model.loseDisk(node);
-        cluster.after(
-                60,
-                disksKeepTheirIdentity
-                        ? () -> model.restoreDiskIdentity(node)
-                        : () -> model.addDiskAnew(node));
+        model.wipeDisk(node);
+        if (disksKeepTheirIdentity) {
+            cluster.after(60, () -> model.restoreDiskIdentity(node));
+        } else if (addsDisksAnew) {
+            cluster.after(60, () -> model.addDiskAnew(node));
+        }
+    }
+
+    @Override
+    public List<Host> hosts() {
+        return model.nodes().stream()
+                .map(node ->
+                        new Host(
+                                node,
+                                LonghornObjects.NAMESPACE,
+                                "",
+                                model.schedules(node),
+                                closedByDrain.contains(node)))
+                .toList();
+    }
+
+    @Override
+    public List<Permission> missing(String namespace) {
+        return mayWrite
+                ? List.of()
+                : List.of(Permission.to("delete", "longhorn.io", "replicas").in(namespace));
+    }
+
+    @Override
+    public synchronized Optional<String> schedule(Host host, boolean on) {
+        cluster.count();
+        if (refusal.isEmpty() && on) {
+            model.open(host.node());
+            closedByDrain.remove(host.node());
+        } else if (refusal.isEmpty()) {
+            model.close(host.node());
+            closedByDrain.add(host.node());
+        }
+        return refusal;
+    }
+
+    @Override
+    public List<Replica> replicas(Set<String> nodes, Set<String> volumes) {
+        List<Replica> all = new ArrayList<>();
+        for (String node : nodes) {
+            for (String volume : model.volumesOn(node)) {
+                String name = LonghornObjects.replicaName(volume, node);
+                Optional<String> inView =
+                        volumes.stream()
+                                .filter(each -> VolumeState.plainName(each).equals(volume))
+                                .findFirst();
+                all.add(
+                        new Replica(
+                                node,
+                                LonghornObjects.NAMESPACE,
+                                name,
+                                name,
+                                inView,
+                                deleting.contains(name)));
+            }
+        }
+        return all;
+    }
+
+    @Override
+    public synchronized Optional<String> delete(Replica replica) {
+        cluster.count();
+        if (refusal.isPresent()) {
+            return refusal;
+        }
+        if (!cluster.node(replica.node()).ready()) {
+            deleting.add(replica.name());
+            return Optional.empty();
+        }
+        return model.deleteReplica(
+                        VolumeState.plainName(replica.volume().orElseThrow()), replica.node())
+                ? Optional.empty()
+                : Optional.of("no other healthy replica available");
     }
 
     private void second() {

@@ -107,7 +107,7 @@ public final class Rebuild {
                     && state.reported().filter(this::isFollower).isPresent()) {
                 return;
             }
-            if (operation == Operation.Acked && hasLostItsNode()) {
+            if (operation == Operation.Acked && hasLostItsDisk()) {
                 found.lose(pod.name() + " may have writes that no other member has");
                 return;
             }
@@ -124,10 +124,12 @@ public final class Rebuild {
      * Whether the member's disk is gone already. Writes that only it had are then lost, whatever is
      * decided here.
      */
-    private boolean hasLostItsNode() {
+    private boolean hasLostItsDisk() {
         ClusterView view = state.context().view();
         List<DataVolume> data = DataVolume.of(view, state.context().firstRole(pod), pod);
-        return !data.isEmpty() && data.stream().allMatch(each -> each.hasLostItsNode(view));
+        return !data.isEmpty()
+                && data.stream()
+                        .allMatch(each -> each.hasLostItsNode(view) || each.hasNoCopyLeft(view));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.holdfast.eviction.volume;
 
+import dev.holdfast.reason.HoldfastCommand;
 import dev.holdfast.reason.NodeClosure;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.StorageRemedy;
@@ -135,6 +136,9 @@ public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) 
                 nodesOf(copy -> isUncounted(copy) && copy.state() == Copy.State.DiskFailed);
         List<String> newer =
                 nodesOf(copy -> copy.state() == Copy.State.Rebuilding || isDoubtful(copy));
+        if (newer.isEmpty() && listed.withData().allMatch(wiped::contains)) {
+            return Optional.of(new StorageRemedy.LastCopyWiped(subject(), wiped, moveOfMember()));
+        }
         boolean hasOlder =
                 listed.serving()
                         .anyMatch(host ->
@@ -150,6 +154,28 @@ public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) 
         return Optional.of(
                 new StorageRemedy.DeleteWipedCopies(
                         listed.system(), subject(), wiped, newer, hasOlder, vouch));
+    }
+
+    /**
+     * Returns the command that gives the volume's member a new claim, if other members can fill
+     * that.
+     */
+    private Optional<String> moveOfMember() {
+        return view.usersOf(volume.name()).stream()
+                .filter(pod ->
+                        pod.ordinal().isPresent()
+                                && view.policiesOf(pod).stream()
+                                        .anyMatch(policy ->
+                                                policy.rolesOf(pod).stream()
+                                                        .anyMatch(role ->
+                                                                policy.roles()
+                                                                                .get(role)
+                                                                                .role()
+                                                                                .replication()
+                                                                                .factor()
+                                                                        > 1)))
+                .findFirst()
+                .map(pod -> HoldfastCommand.move(pod.namespace(), pod.name()));
     }
 
     private static boolean isDoubtful(Copy copy) {

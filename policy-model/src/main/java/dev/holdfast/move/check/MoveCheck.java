@@ -99,6 +99,12 @@ public final class MoveCheck {
             return OwnerChecks.noPolicy(pod);
         }
         @Nullable NodeState node = pod.node().map(view::node).orElse(null);
+        if (hasNoCopyLeft(pod)
+                && !pod.isParked()
+                && !pod.terminating()
+                && (node == null || node.ready())) {
+            return emptied(policy.get(), view, pod, pod, Aim.ANY_PLACE);
+        }
         if (node == null || node.isOutOfService()) {
             return withoutNode(policy.get(), pod, aim);
         }
@@ -122,6 +128,11 @@ public final class MoveCheck {
                     ToDo.of(new Remedy.WaitForHealth(List.of(pod.name()))));
         }
         return pod.ready() ? running(policy.get(), pod, node) : notReady(policy.get(), pod);
+    }
+
+    /** Such a member cannot start anywhere, as one whose local disk is gone. */
+    private boolean hasNoCopyLeft(PodState pod) {
+        return DataVolume.allOf(view, pod).stream().anyMatch(data -> data.hasNoCopyLeft(view));
     }
 
     private MoveDecision running(PolicyMembers policy, PodState pod, NodeState node) {
@@ -269,7 +280,7 @@ public final class MoveCheck {
         }
         NewClaims claims = NewClaims.of(compared, owner, member);
         NextPod next = new NextPod(claims.view(), room, claims.pod(), now);
-        boolean held = new NextPod(compared, room, member, now).fitsNowhere();
+        boolean held = hasNoCopyLeft(pod) || new NextPod(compared, room, member, now).fitsNowhere();
         Optional<Refused> unparkable = OwnerChecks.againstParking(owner, policy, pod);
         // Parking also holds a member whose node is uncordoned meanwhile.
         boolean parks = pod.isParked() || !held || (unparkable.isEmpty() && pod.ready());
@@ -297,6 +308,10 @@ public final class MoveCheck {
         cautions.addAll(new MoveCautions(view, pod, now).ofDeleting(claims.old()));
         for (String loss : Rebuild.of(view, pod, now).losses()) {
             cautions.add(loss + ". If its disk can come back, wait for it.");
+        }
+        if (hasNoCopyLeft(pod)) {
+            cautions.add(
+                    "Check first that its storage system cannot salvage a copy of its volume.");
         }
         if (aim == Aim.ANY_PLACE && !held && !pod.isParked()) {
             cautions.add(

@@ -1,0 +1,68 @@
+package dev.holdfast.operations.drain;
+
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.kube.Permission;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The requests with which {@code holdfast drain --replace} empties a node in Longhorn. Tests
+ * replace it with a simulation. Reads wait for an API server that is unavailable, and writes are
+ * tried once.
+ */
+interface LonghornApi {
+
+    /**
+     * Longhorn's object for a node.
+     *
+     * @param schedules whether the node takes new Replicas
+     * @param closedByDrain whether a drain has switched that off, and so must switch it on again
+     */
+    record Host(
+            String node,
+            String namespace,
+            String version,
+            boolean schedules,
+            boolean closedByDrain) {}
+
+    /**
+     * One copy of a Longhorn volume.
+     *
+     * @param volume its volume's name in the drain's view; empty if the view does not have it yet
+     */
+    record Replica(
+            String node,
+            String namespace,
+            String name,
+            String uid,
+            Optional<String> volume,
+            boolean deleting) {}
+
+    /** Lists Longhorn's nodes. Empty without Longhorn, and if the user may not list them. */
+    List<Host> hosts() throws CommandFailed;
+
+    /** Returns what the user lacks for the writes of this interface. */
+    List<Permission> missing(String namespace) throws CommandFailed;
+
+    /**
+     * Switches a node's scheduling on or off, unless the node has changed since it was listed.
+     *
+     * @return why that was refused; empty if it is done
+     */
+    Optional<String> schedule(Host host, boolean on) throws CommandFailed;
+
+    /**
+     * Lists the Replicas on some nodes.
+     *
+     * @param volumes the volumes that the view has on these nodes
+     */
+    List<Replica> replicas(Set<String> nodes, Set<String> volumes) throws CommandFailed;
+
+    /**
+     * Deletes a Replica.
+     *
+     * @return why that was refused; empty if the Replica is gone or going
+     */
+    Optional<String> delete(Replica replica) throws CommandFailed;
+}

@@ -1,0 +1,205 @@
+package dev.holdfast.operations.drain;
+
+import dev.holdfast.dryrun.drain.ReplacedCopies;
+import dev.holdfast.eviction.storage.ReplacedCopy;
+import dev.holdfast.eviction.storage.ReplacedCopy.Clearance;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.kube.Permission;
+import dev.holdfast.operations.drain.DrainProgress.Event;
+import dev.holdfast.operations.drain.LonghornApi.Host;
+import dev.holdfast.operations.drain.LonghornApi.Replica;
+import dev.holdfast.reason.Kubectl;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Takes Longhorn's Replicas off a node before {@code holdfast drain --replace} wipes it.
+ *
+ * <p>Longhorn does not notice that the Replica of a detached volume was wiped. It may later start
+ * that empty Replica as a good one, and fill others from it. That cannot happen if no Replica is on
+ * the node, whatever the user's command does and wherever it is interrupted.
+ *
+ * <p>So the drain switches the node's scheduling off, deletes each Replica that has a proof, and
+ * switches scheduling on again after the uncordon. It never sets {@code evictionRequested}, because
+ * Longhorn's webhook then no longer guards a volume's last Replica (longhorn-manager, {@code
+ * validateReplicaDeletion}).
+ */
+final class ReplicaRemoval {
+    private final DrainContext context;
+    private final LonghornApi longhorn;
+
+    /** False without {@code --replace}, without Longhorn, and without the permissions. */
+    private boolean removes;
+
+    /**
+     * The uids of Replicas without data to keep, which Longhorn refuses to delete as the last ones.
+     */
+    private final Set<String> refused = new HashSet<>();
+
+    ReplicaRemoval(DrainContext context) {
+        this.context = context;
+        this.longhorn = context.longhorn();
+    }
+
+    /** Checks the permissions, and warns if they are missing. Call this before the first cordon. */
+    void prepare() throws CommandFailed {
+        List<Host> hosts = context.options().replaces() ? longhorn.hosts() : List.of();
+        if (hosts.isEmpty()) {
+            return;
+        }
+        List<Permission> missing = longhorn.missing(hosts.getFirst().namespace());
+        removes = missing.isEmpty();
+        if (!removes) {
+            context.progress()
+                    .say(
+                            Event.note,
+                            List.of(),
+                            "Warning: you may not %s, so Longhorn's Replicas stay on a node while it is wiped. Longhorn may then serve an empty Replica: attach no detached volume until the wiped Replicas are deleted. docs/reference/drain.md lists the permissions"
+                                    .formatted(Permission.text(missing)));
+        }
+    }
+
+    /** Switches scheduling off on some nodes. Returns by node why that has failed. */
+    Map<String, String> close(List<String> nodes) throws CommandFailed {
+        Map<String, String> obstacles = new TreeMap<>();
+        for (Host host : removes ? longhorn.hosts() : List.<Host>of()) {
+            if (host.schedules() && nodes.contains(host.node())) {
+                context.journal().confirm();
+                longhorn.schedule(host, false)
+                        .ifPresent(why ->
+                                obstacles.put(
+                                        host.node(),
+                                        "Longhorn's scheduling cannot be switched off: " + why));
+            }
+        }
+        return obstacles;
+    }
+
+    /**
+     * Deletes the Replicas on some closed nodes. Returns by node why its command cannot start yet.
+     *
+     * @param copies what is on these nodes, from an approval that was given just now
+     */
+    Map<String, String> remove(List<String> nodes, ReplacedCopies copies) throws CommandFailed {
+        Map<String, String> obstacles = new TreeMap<>();
+        if (!removes || nodes.isEmpty()) {
+            return obstacles;
+        }
+        Map<List<String>, Clearance> cleared = new HashMap<>();
+        copies.all()
+                .forEach(copy ->
+                        copy.clearance()
+                                .ifPresent(why ->
+                                        cleared.put(
+                                                List.of(copy.node(), copy.volume().name()), why)));
+        List<Replica> due = new ArrayList<>();
+        Set<String> volumes =
+                copies.all().stream().map(copy -> copy.volume().name()).collect(Collectors.toSet());
+        for (Replica replica : longhorn.replicas(Set.copyOf(nodes), volumes)) {
+            Optional<Clearance> why = clearance(replica, cleared);
+            if (replica.deleting()) {
+                // No manager runs on a dead node to finish the deletion.
+                if (isReady(replica.node())) {
+                    obstacles.putIfAbsent(
+                            replica.node(), "Longhorn is deleting Replica " + replica.name());
+                }
+            } else if (why.isEmpty()) {
+                obstacles.put(
+                        replica.node(),
+                        "Replica %s is new, and was not judged yet".formatted(replica.name()));
+            } else if (!isLast(why.get()) && !refused.contains(replica.uid())) {
+                due.add(replica);
+            }
+        }
+        List<Optional<String>> answers = ParallelRequests.each(due, longhorn::delete);
+        Set<String> deletedOn = new TreeSet<>();
+        for (int i = 0; i < due.size(); i++) {
+            Replica replica = due.get(i);
+            Optional<String> refusal = answers.get(i);
+            obstacles.putIfAbsent(replica.node(), "Longhorn is deleting Replica " + replica.name());
+            if (refusal.isEmpty()) {
+                deletedOn.add(replica.node());
+            } else if (clearance(replica, cleared).orElseThrow() instanceof ReplacedCopy.NoData) {
+                refused.add(replica.uid());
+            } else {
+                obstacles.put(
+                        replica.node(),
+                        "Replica %s cannot be deleted: %s"
+                                .formatted(replica.name(), refusal.get()));
+            }
+        }
+        context.progress()
+                .about(Event.note, List.copyOf(deletedOn), "Deleting Longhorn's Replicas on %s");
+        return obstacles;
+    }
+
+    private static Optional<Clearance> clearance(
+            Replica replica, Map<List<String>, Clearance> cleared) {
+        return replica.volume().map(volume -> cleared.get(List.of(replica.node(), volume)));
+    }
+
+    /**
+     * Longhorn refuses to delete a volume's last Replica. It is wiped with the node, as a local
+     * volume is.
+     */
+    private static boolean isLast(Clearance why) {
+        return why instanceof ReplacedCopy.OtherMembers || why instanceof ReplacedCopy.LossAccepted;
+    }
+
+    private boolean isReady(String node) {
+        return Optional.ofNullable(context.cluster().nodes().get(node))
+                .filter(DrainNode::ready)
+                .isPresent();
+    }
+
+    /**
+     * Switches scheduling on again wherever a drain has switched it off and is done with the node.
+     * Longhorn refuses that while it syncs a node's disks, so this tries for some time. It then
+     * only warns, and the next drain tries again.
+     */
+    void reopen() throws CommandFailed {
+        Instant start = context.cluster().now();
+        while (true) {
+            Map<String, String> obstacles = new TreeMap<>();
+            for (Host host : longhorn.hosts()) {
+                if (host.closedByDrain()
+                        && context.cluster()
+                                .read(host.node())
+                                .filter(DrainNode::isInWave)
+                                .isEmpty()) {
+                    longhorn.schedule(host, true)
+                            .ifPresent(why ->
+                                    obstacles.put(
+                                            host.node(),
+                                            why
+                                                    + ". To do: "
+                                                    + Kubectl.allowReplicas(
+                                                            host.namespace(), host.node())));
+                }
+            }
+            if (obstacles.isEmpty()) {
+                return;
+            }
+            if (context.isOver(start, context.grace())) {
+                obstacles.forEach((node, why) ->
+                        context.progress()
+                                .say(
+                                        Event.note,
+                                        List.of(node),
+                                        "Warning: Longhorn's scheduling stays switched off on %s: %s"
+                                                .formatted(node, why)));
+                return;
+            }
+            context.cluster().pause(context.retry(start));
+        }
+    }
+}
