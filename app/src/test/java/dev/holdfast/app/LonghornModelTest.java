@@ -79,6 +79,54 @@ final class LonghornModelTest {
     }
 
     @Test
+    void aStoppedReplicaOnAWipedDiskServesEmptyAndTheDiskTakesNoNewOneUntilItIsAddedAnew() {
+        attached("n1", "n1", "n3");
+        model.detach(VOLUME);
+        model.wipeDisk("n1");
+        model.attach(VOLUME, "n3");
+        assertThat(model.servesEmptyReplica(VOLUME)).isTrue();
+
+        List.of("n2", "n4").forEach(model::close);
+        model.deleteReplica(VOLUME, "n1");
+        model.rebuild();
+        assertThat(model.volumesOn("n1")).isEmpty();
+
+        model.addDiskAnew("n1");
+        model.rebuild();
+        model.rebuild();
+        assertThat(model.withLastWrite(VOLUME)).containsExactly("n1", "n3");
+    }
+
+    @Test
+    void theLastReplicaIsGuardedUntilItsEvictionIsRequestedOrAWipedOnePassesForHealthy() {
+        attached("n1", "n1");
+        assertThat(model.deleteReplica(VOLUME, "n1")).isFalse();
+        model.requestEviction("n1", true);
+        assertThat(model.deleteReplica(VOLUME, "n1")).isTrue();
+
+        attached("n2", "n2", "n3");
+        model.detach(VOLUME);
+        model.wipeDisk("n2");
+        assertThat(model.deleteReplica(VOLUME, "n3")).isTrue();
+        assertThat(model.withLastWrite(VOLUME)).isEmpty();
+    }
+
+    @Test
+    void anEvictionMovesAReplicaOnlyToASpareNode() {
+        attached("n1", "n1", "n2", "n3");
+        model.close("n4");
+        model.requestEviction("n1", true);
+        model.rebuild();
+        model.rebuild();
+        assertThat(model.withLastWrite(VOLUME)).containsExactly("n1", "n2", "n3");
+
+        model.open("n4");
+        model.rebuild();
+        model.rebuild();
+        assertThat(model.withLastWrite(VOLUME)).containsExactly("n2", "n3", "n4");
+    }
+
+    @Test
     void anEngineNoticesALostNode() {
         attached("n3", "n2", "n3");
         model.node("n2", "", false, false);
@@ -140,8 +188,13 @@ final class LonghornModelTest {
         if (ours.isArray() || field.equals("diskStatus")) {
             isPartOf(where, "", ours.iterator().next(), real.iterator().next());
         } else if (ours.isObject()) {
-            ours.forEachEntry((name, value) ->
-                    isPartOf(where + "." + name, name, value, real.required(name)));
+            // The recordings were cut to the fields that Holdfast reads, without the paths of
+            // disks.
+            ours.forEachEntry((name, value) -> {
+                if (!name.equals("disks")) {
+                    isPartOf(where + "." + name, name, value, real.required(name));
+                }
+            });
         } else if (field.matches(".*At|name|volumeName|disk(UU)?ID")) {
             assertThat(ours.asString().isEmpty())
                     .as("%s is empty", where)

@@ -3,6 +3,7 @@ package dev.holdfast.move;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.DrainedPods;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.MemberDisks;
 import dev.holdfast.fit.Successor;
 import dev.holdfast.move.StayReason.Cause;
 import dev.holdfast.placement.Placement;
@@ -232,7 +233,10 @@ public final class Moves {
         if (from == null) {
             return Optional.of(stay(pod, Cause.NOT_RUNNING, wanted));
         }
-        List<DataVolume> required = PodLocality.required(view, pod);
+        List<DataVolume> required =
+                MemberDisks.firstRoles(view, pod)
+                        .flatMap(role -> PodLocality.required(view, role, pod).stream())
+                        .toList();
         List<NodeState> attaching =
                 wanted.stream()
                         .filter(node -> UsableNodes.attaches(view, pod, node))

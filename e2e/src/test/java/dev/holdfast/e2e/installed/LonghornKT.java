@@ -2,20 +2,37 @@ package dev.holdfast.e2e.installed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.app.Run;
+import dev.holdfast.e2e.fixture.Holdfast;
 import dev.holdfast.e2e.fixture.Installed;
 import dev.holdfast.e2e.fixture.SharedInstallation;
+import dev.holdfast.e2e.fixture.Terminal;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.CommandResult;
 import dev.holdfast.harness.longhorn.LonghornModel.DrainPolicy;
 import dev.holdfast.harness.longhorn.LonghornObjects;
 import dev.holdfast.harness.longhorn.SimulatedLonghorn;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The guard, the scheduler and {@code holdfast drain} beside a simulated Longhorn. */
 @SharedInstallation
@@ -185,9 +202,12 @@ final class LonghornKT {
                         "is on the node that got the driver");
     }
 
-    /** The command wipes nothing, so Longhorn looks as it does before it has noticed. */
+    /**
+     * The command wipes nothing, so Longhorn looks as it does before it has noticed. The role of
+     * 0.7.0 may delete no Replica.
+     */
     @Test
-    void theCopiesOfAReplacedNodeAreLostForLaterCommandsUntilSomebodyVouches() {
+    void theCopiesOfAReplacedNodeAreLostForLaterCommandsUntilSomebodyVouches() throws IOException {
         SimulatedLonghorn longhorn = cluster.addLonghorn("longhorn", 2);
         String namespace = start(SINGLE, 1);
         List<String> copies = awaitCopies(longhorn, namespace, 2);
@@ -202,10 +222,25 @@ final class LonghornKT {
                 "the volume is detached");
         String other = copies.getLast();
 
+        Path user =
+                userWith(
+                        "released",
+                        Files.readString(Path.of("src/test/resources/drain-role-0.7.0.yaml")));
+
         var first =
-                holdfast.run("drain", copies.getFirst(), "--replace", "--timeout=1m", "--", "true");
+                Run.of(
+                        "drain",
+                        copies.getFirst(),
+                        "--replace",
+                        "--timeout=1m",
+                        "--kubeconfig=" + user,
+                        "--",
+                        "true");
 
         assertThat(first.exitCode()).as(first.out() + first.err()).isZero();
+        assertThat(first.out())
+                .contains(
+                        "Warning: you may not patch nodes in namespace longhorn-system, delete replicas");
         assertThat(
                         cluster.client()
                                 .leases()
@@ -251,5 +286,167 @@ final class LonghornKT {
 
         assertThat(drain.exitCode()).as(drain.out() + drain.err()).isEqualTo(ExitCode.NO);
         assertThat(drain.err()).contains("volume kept of longhorn, which has no PersistentVolume");
+    }
+
+    /** Gives a new user the roles {@code holdfast-drain} of a manual. */
+    private Path userWith(String user, String roles) {
+        cluster.apply(roles);
+        cluster.kubectl(
+                        "create",
+                        "clusterrolebinding",
+                        user,
+                        "--clusterrole=holdfast-drain",
+                        "--user=" + user)
+                .orThrow();
+        cluster.kubectl(
+                        "create",
+                        "rolebinding",
+                        user,
+                        "-n",
+                        "kube-system",
+                        "--role=holdfast-drain",
+                        "--user=" + user)
+                .orThrow();
+        return cluster.kubeconfigFor(user);
+    }
+
+    private static String block(String page, String start) throws IOException {
+        String text = Files.readString(Terminal.ROOT.resolve("docs").resolve(page));
+        int from = text.indexOf('\n', text.indexOf(start)) + 1;
+        return text.substring(from, text.indexOf("```", from));
+    }
+
+    /**
+     * Prepares the manual's recipe. Its {@code reinstall.sh} waits until {@link #wipeNext} has
+     * wiped the node.
+     */
+    private Terminal withRecipe(Path work, Path kubeconfig) throws IOException {
+        Map<String, String> scripts =
+                Map.of(
+                        "replace.sh",
+                        block("how-to/upgrade-nodes.md", "```sh\n#!/bin/sh"),
+                        "reinstall.sh",
+                        "#!/bin/sh\ntouch \"wipe-$1\"\nwhile test -e \"wipe-$1\"; do sleep 0.1; done\n");
+        for (var script : scripts.entrySet()) {
+            Files.setPosixFilePermissions(
+                    Files.writeString(work.resolve(script.getKey()), script.getValue()),
+                    PosixFilePermissions.fromString("rwx------"));
+        }
+        Terminal terminal = Terminal.ofDeveloper(work);
+        return terminal.withOnPath(terminal.installed("scripts/tool", "jq").getParent())
+                .withOnPath(Path.of(cluster.kubectlProgram()).getParent())
+                .with("KUBECONFIG", kubeconfig);
+    }
+
+    private static Terminal.Started replace(
+            Terminal terminal, List<String> program, Path work, int most) {
+        String max = "--max=" + most;
+        return terminal.start(
+                Stream.concat(
+                                program.stream(),
+                                Stream.of(
+                                        "drain",
+                                        "--all",
+                                        max,
+                                        "--replace",
+                                        "--restart-wait=0s",
+                                        "--timeout=90s",
+                                        "--",
+                                        "env",
+                                        "-C",
+                                        work.toString(),
+                                        "./replace.sh",
+                                        "{}"))
+                        .toArray());
+    }
+
+    /**
+     * Waits for the next command, and wipes its node. Returns that node, and the nodes that had a
+     * Replica when the command started.
+     */
+    private Map.Entry<String, List<String>> wipeNext(
+            SimulatedLonghorn longhorn, Path work, Terminal.Started drain) throws IOException {
+        Predicate<String> asked = node -> Files.exists(work.resolve("wipe-" + node));
+        cluster.await(
+                () -> nodes.stream().anyMatch(asked) || !drain.process().isAlive(),
+                Duration.ofMinutes(2),
+                "a command starts");
+        assertThat(nodes)
+                .as(Files.readString(drain.out()) + Files.readString(drain.err()))
+                .anyMatch(asked);
+        String node = nodes.stream().filter(asked).findFirst().orElseThrow();
+        String hosts =
+                cluster.kubectl(
+                                "get",
+                                "replicas.longhorn.io",
+                                "-A",
+                                "-o=jsonpath={.items[*].spec.nodeID}")
+                        .orThrow()
+                        .output();
+        longhorn.change(model -> model.wipeDisk(node));
+        Files.delete(work.resolve("wipe-" + node));
+        return Map.entry(node, List.of(hosts.split(" ")));
+    }
+
+    private void assertEndsWithAllCopies(
+            Terminal.Started drain, SimulatedLonghorn longhorn, String namespace)
+            throws IOException, InterruptedException {
+        boolean ended = drain.process().waitFor(2, TimeUnit.MINUTES);
+        assertThat(ended && drain.process().exitValue() == 0)
+                .as(Files.readString(drain.out()) + Files.readString(drain.err()))
+                .isTrue();
+        assertThat(longhorn.withLastWrite(namespace, CLAIM)).isEqualTo(nodes);
+        assertThat(cluster.kubectl("get", "nodes.longhorn.io", "-A", "-o=json").output())
+                .doesNotContain("holdfast.dev", "\"allowScheduling\": false");
+    }
+
+    @Test
+    void theRecipeOfTheManualReplacesThreeNodesWithThreeReplicasAndWipesNoReplica(
+            @TempDir Path work) throws Exception {
+        SimulatedLonghorn longhorn = cluster.addLonghorn("longhorn", 3);
+        String namespace = start(SINGLE, 1);
+        awaitCopies(longhorn, namespace, 3);
+        Terminal terminal =
+                withRecipe(work, userWith("replacer", block("reference/drain.md", "```yaml")));
+        List<String> wiped = new ArrayList<>();
+
+        try (var drain = replace(terminal, Holdfast.program(), work, nodes.size())) {
+            while (wiped.size() < nodes.size()) {
+                var command = wipeNext(longhorn, work, drain);
+                assertThat(command.getValue()).doesNotContain(command.getKey());
+                wiped.add(command.getKey());
+            }
+            assertEndsWithAllCopies(drain, longhorn, namespace);
+        }
+
+        assertThat(wiped).containsExactlyInAnyOrderElementsOf(nodes);
+    }
+
+    @Test
+    @Tag("full")
+    void aReplacementThatTheLastReleaseBeganIsFinished(@TempDir Path work) throws Exception {
+        SimulatedLonghorn longhorn = cluster.addLonghorn("longhorn", 3);
+        String namespace = start(SINGLE, 1);
+        awaitCopies(longhorn, namespace, 3);
+        Terminal terminal = withRecipe(work, cluster.kubeconfig());
+        Path release = terminal.installed("test-harness/binaries/old-holdfast");
+        longhorn.rebuilds(false);
+        Set<String> wiped = new HashSet<>();
+        try (var old =
+                replace(terminal, List.of(release.resolve("holdfast").toString()), work, 1)) {
+            wiped.add(wipeNext(longhorn, work, old).getKey());
+            old.await("Uncordoned");
+            old.process().destroyForcibly().waitFor();
+        }
+        longhorn.rebuilds(true);
+
+        try (var drain = replace(terminal, Holdfast.program(), work, 1)) {
+            while (wiped.size() < nodes.size()) {
+                assertThat(wiped.add(wipeNext(longhorn, work, drain).getKey()))
+                        .as("no node is wiped twice")
+                        .isTrue();
+            }
+            assertEndsWithAllCopies(drain, longhorn, namespace);
+        }
     }
 }

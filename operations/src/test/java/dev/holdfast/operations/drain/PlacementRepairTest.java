@@ -1,10 +1,16 @@
 package dev.holdfast.operations.drain;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.operations.drain.DrainOptions.Flag;
+import dev.holdfast.policy.Amount;
 import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.VolumeState;
+import dev.holdfast.view.VolumeState.Copies.Listed;
+import dev.holdfast.view.VolumeState.Copy;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -90,5 +96,40 @@ final class PlacementRepairTest extends Drains {
 
         assertThat(stopped(ZONE_A)).contains("The drain cannot fix that", "holdfast move ns/db-0");
         assertThat(cluster.evictions).hasSize(2);
+    }
+
+    @Test
+    void aMemberThatItsOnlyCopyPinsIsNotEvictedAgain() {
+        cluster =
+                new FakeCluster(
+                        new SmallCluster()
+                                .nodes(SIX.toArray(String[]::new))
+                                .enforce(
+                                        "replication: {factor: 3}, survive: [{lose: {node: 1}}], dataLocality: {mode: Required}")
+                                .db("db-0@a1", "db-1@b1", "db-2@c1")
+                                .replicated("db-0", Amount.Word.One, "a1")
+                                .replicated("db-1", Amount.Word.One, "b1")
+                                .replicated("db-2", Amount.Word.One, "c1"));
+        cluster.command =
+                _ -> {
+                    VolumeState volume = requireNonNull(cluster.view().volume("pv-data-db-0"));
+                    cluster.state.put(
+                            new Change.VolumePut(
+                                    volume.withCopies(
+                                            ((Listed) volume.copies())
+                                                    .with(
+                                                            List.of(
+                                                                    new Copy(
+                                                                            "b2",
+                                                                            Copy.State
+                                                                                    .Current))))));
+                    return FakeCluster.ends(0);
+                };
+        restartSeconds = 0;
+
+        assertThat(stopped(List.of("a1")))
+                .contains("have the storage system move a copy of the volumes of ns/db-0")
+                .doesNotContain("holdfast move", "Enforce");
+        assertThat(cluster.evictions).containsExactly("db-0");
     }
 }

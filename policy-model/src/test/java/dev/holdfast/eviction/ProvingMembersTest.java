@@ -1,0 +1,177 @@
+package dev.holdfast.eviction;
+
+import static dev.holdfast.testkit.Answers.NOW;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.eviction.members.ProvingMembers;
+import dev.holdfast.eviction.members.Rebuild;
+import dev.holdfast.eviction.storage.JointDrain;
+import dev.holdfast.eviction.storage.ReplacedCopy;
+import dev.holdfast.eviction.storage.StorageDrain;
+import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.AcceptedRisks;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.DatabaseFacts;
+import dev.holdfast.view.PodState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * {@code --replace} and {@code move} ask the same members before the local disk of {@code db-0} on
+ * a1 is destroyed. The right answers are model-labelled.
+ */
+final class ProvingMembersTest extends SixNodes {
+    private static final List<String> OTHERS = List.of("db-1", "db-2");
+    private static final long AN_HOUR_AGO = NOW.getEpochSecond() - 3600;
+
+    private final SmallCluster cluster =
+            three().local("db-0", "a1").local("db-1", "b1").local("db-2", "c1");
+
+    private JointDrain none() {
+        return JointDrain.none(
+                cluster.view().at(NOW), StorageDrain.ofEverything(cluster.view()), NOW, true);
+    }
+
+    private EvictionAnswer replace() {
+        return none().with(List.of("a1"), List.of(cluster.pod("db-0"))).answer();
+    }
+
+    private Optional<ReplacedCopy.Clearance> clearance() {
+        return none().replacedCopies(List.of("a1")).orElseThrow().getFirst().clearance();
+    }
+
+    private boolean mayMove() {
+        return Rebuild.of(cluster.view(), cluster.pod("db-0"), NOW).allowed()
+                && ProvingMembers.againstNewVolumes(
+                                cluster.view(), cluster.pod("db-0"), Optional.empty(), NOW)
+                        .isEmpty();
+    }
+
+    private void assertProvenBy(String... members) {
+        assertThat(replace().reasons()).isEmpty();
+        assertThat(clearance()).contains(new ReplacedCopy.OtherMembers(List.of(members)));
+        assertThat(mayMove()).isTrue();
+    }
+
+    private void assertRefused(String because) {
+        assertThat(reasons(replace())).anyMatch(reason -> reason.contains(because));
+        assertThat(clearance()).isEmpty();
+        assertThat(mayMove()).isFalse();
+    }
+
+    private void createClaim(String member, long time) {
+        cluster.put(
+                new Change.ClaimPut(
+                        requireNonNull(cluster.view().claim("ns", "data-" + member))
+                                .createdAt(time)));
+    }
+
+    private void check(long until) {
+        DatabaseFacts none = DatabaseFacts.NONE;
+        cluster.put(
+                new Change.FactsPut(
+                        "ns",
+                        new DatabaseFacts(
+                                none.signs(),
+                                none.needs(),
+                                Map.of(),
+                                Set.of(),
+                                new AcceptedRisks(Set.of(), Set.of(), Set.of(), until, Map.of()),
+                                Set.of())));
+    }
+
+    @Test
+    void readyMembersWithOldVolumesAreNamed() {
+        assertProvenBy("ns/db-1", "ns/db-2");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void noPastOfAPodClearsADiskWhileAllMembersAreDown(PodState.Past past) {
+        for (String member : List.of("db-0", "db-1", "db-2")) {
+            createClaim(member, AN_HOUR_AGO);
+            cluster.change(
+                    member,
+                    pod -> {
+                        pod.ready = false;
+                        pod.past = past;
+                        pod.created = AN_HOUR_AGO;
+                    });
+        }
+
+        assertRefused("would lose data for good");
+    }
+
+    @Test
+    void aMemberOnANodeThatIsBeingRemovedDoesNotCount() {
+        cluster.taint("karpenter.sh/disrupted", "NoSchedule", "b1");
+        assertProvenBy("ns/db-2");
+
+        cluster.taint("karpenter.sh/disrupted", "NoSchedule", "c1");
+        assertRefused("db-2 (its node is being removed)");
+    }
+
+    @Test
+    void aMemberWhoseClaimIsBeingDeletedDoesNotCount() {
+        OTHERS.forEach(member ->
+                cluster.put(
+                        new Change.ClaimPut(
+                                new ClaimState(
+                                        "ns",
+                                        "data-" + member,
+                                        Map.of(),
+                                        Optional.of("pv-data-" + member),
+                                        Optional.empty(),
+                                        true))));
+
+        assertRefused("db-1 (its claim is being deleted)");
+    }
+
+    @Test
+    void newVolumesAreNotEnoughUntilTheUserHasCheckedThem() {
+        createClaim("db-1", AN_HOUR_AGO);
+        assertProvenBy("ns/db-1", "ns/db-2");
+
+        createClaim("db-2", AN_HOUR_AGO + 1);
+        assertRefused("less than a day old");
+
+        check(AN_HOUR_AGO - 1);
+        assertRefused("less than a day old");
+
+        check(AN_HOUR_AGO);
+        assertProvenBy("ns/db-1", "ns/db-2");
+    }
+
+    @Test
+    void aFreshReportVouchesForNewVolumes() {
+        OTHERS.forEach(member -> createClaim(member, AN_HOUR_AGO));
+        cluster.report(
+                "r",
+                """
+                {observedAt: '%s', groups: [{name: all, members: [db-0, db-1, db-2], quorum: 2, read: 2, write: 2}],
+                 members: [{pod: db-0, uid: db-0, current: true}, {pod: db-1, uid: db-1, current: true}, {pod: db-2, uid: db-2, current: true}]}
+                """
+                        .formatted(NOW));
+
+        assertProvenBy("ns/db-1", "ns/db-2");
+    }
+
+    @Test
+    void theDiskOfAWitnessNeedsTheProofToo() {
+        cluster.enforce("replication: {factor: 3, witness: {matchLabels: {witness: 'yes'}}}")
+                .change("db-0", pod -> pod.labels = Map.of("app", "db", "witness", "yes"));
+        assertThat(replace().allowed()).isTrue();
+
+        List.of("db-0", "db-1", "db-2")
+                .forEach(member -> cluster.change(member, pod -> pod.ready = false));
+
+        assertRefused("no other members prove");
+    }
+}
