@@ -10,8 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The node of one member is dead, and is to be replaced. The other member is down, and its status
- * tells whether its volume counts as a copy. The right answers are model-labelled.
+ * The node of one member is dead, and is to be replaced. The other member is down, so its volume
+ * counts as no copy. The right answers are model-labelled.
  */
 final class UnstartedMembersTest {
     private static final String POLICY =

@@ -191,7 +191,7 @@ record DrainMemory(DrainCluster cluster, DrainJournal journal) {
                 : Stream.concat(
                                 advice.stream().limit(NAMED_VOLUMES),
                                 Stream.of(
-                                        "%d more volumes have such copies; docs/reference/drain.md says how to remove them"
+                                        "%d more volumes have such copies; docs/reference/replaced-disks.md says how to remove them"
                                                 .formatted(advice.size() - NAMED_VOLUMES)))
                         .toList();
     }
