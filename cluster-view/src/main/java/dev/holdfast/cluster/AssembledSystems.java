@@ -123,6 +123,13 @@ final class AssembledSystems {
                 pods.namespace(),
                 pods.prefix(),
                 closed,
+                facts(profile, StorageFact.Closed.class)
+                        .filter(node -> !node.changedDisks().isEmpty())
+                        .collect(
+                                Collectors.toMap(
+                                        StorageFact.Closed::node,
+                                        StorageFact.Closed::changedDisks,
+                                        (first, _) -> first)),
                 facts(profile, StorageFact.Does.class)
                         .map(StorageFact.Does::habit)
                         .collect(Collectors.toSet()),

@@ -1,6 +1,9 @@
 package dev.holdfast.reason;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.holdfast.policy.WellKnown;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -267,6 +270,47 @@ public sealed interface StorageRemedy extends Remedy {
         public String action() {
             return "wait, delete the replica of %s on %s in %s, or %s"
                     .formatted(subject, node, system, setting);
+        }
+    }
+
+    /**
+     * The storage system uses wiped disks again only when they are removed and added anew.
+     *
+     * @param disks their names, by node
+     */
+    record AddDisksAnew(String system, String namespace, Map<String, List<String>> disks)
+            implements NoRebuild {
+        @Override
+        public String cause() {
+            return system + " no longer uses a wiped disk";
+        }
+
+        @Override
+        public String action() {
+            return "remove disk %s in %s and add it anew, unless it is only not mounted"
+                    .formatted(
+                            Remedy.names(
+                                    new TreeMap<>(disks)
+                                            .entrySet().stream()
+                                                    .flatMap(node ->
+                                                            node.getValue().stream()
+                                                                    .map(disk ->
+                                                                            disk
+                                                                                    + " of "
+                                                                                    + node
+                                                                                            .getKey()))
+                                                    .toList()),
+                            system);
+        }
+
+        /** Returns the command for the first disk. Only Longhorn's is known. */
+        @Override
+        public Optional<String> command() {
+            String node = Collections.min(disks.keySet());
+            return Optional.of(
+                            Kubectl.addDiskAnew(
+                                    namespace, node, requireNonNull(disks.get(node)).getFirst()))
+                    .filter(_ -> system.equals("longhorn"));
         }
     }
 

@@ -414,6 +414,11 @@ public record VolumeState(
              * its vote.
              */
             NO_VOTE,
+            /**
+             * The copy runs, and only a question supposes that it has stopped. Advice is about the
+             * real state.
+             */
+            SUPPOSED_STOPPED,
             /** The host has no data. At best it is a tie-breaker. */
             DISKLESS,
             /** The copy may have writes that no other copy has, as after a split brain. */

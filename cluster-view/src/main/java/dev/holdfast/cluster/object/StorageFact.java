@@ -84,8 +84,14 @@ public sealed interface StorageFact {
      * A node takes no new copies.
      *
      * @param freePercent of the fullest of its booked disks
+     * @param changedDisks the names of its disks that must be added anew
      */
-    record Closed(String profile, String node, NodeClosure cause, int freePercent)
+    record Closed(
+            String profile,
+            String node,
+            NodeClosure cause,
+            int freePercent,
+            List<String> changedDisks)
             implements StorageFact {}
 
     /**

@@ -88,13 +88,17 @@ public record NodeRules(
      * @param items a list or a map
      * @param states the first that holds for a disk replaces the state of the current copies on it
      * @param room which of them take new copies
+     * @param changed when one of these holds, the disk has another file system, and takes no copy
+     *     until it is added anew
      */
     public record Disks(
             ValuePath items,
             ValuePath id,
             @Schema.Required List<CopyRules.StateRule> states,
-            Optional<Room> room) {
+            Optional<Room> room,
+            List<ProfileCondition> changed) {
         public Disks {
+            changed = List.copyOf(changed);
             states = List.copyOf(states);
         }
 
@@ -164,12 +168,23 @@ public record NodeRules(
         List<Map<Object, Object>> open = room.map(its -> its.open(object, all)).orElse(all);
         String name = node.text(object);
         if (ProfileCondition.any(closed, object) || (room.isPresent() && open.isEmpty())) {
-            return Optional.of(new StorageFact.Closed(profile, name, NodeClosure.OFF, 0));
+            return Optional.of(
+                    new StorageFact.Closed(profile, name, NodeClosure.OFF, 0, List.of()));
         }
         if (disks.flatMap(rules -> rules.of(object))
                 .filter(states -> !states.containsValue(Copy.State.Current))
                 .isPresent()) {
-            return Optional.of(new StorageFact.Closed(profile, name, NodeClosure.UNREADY, 0));
+            List<String> changed =
+                    all.stream()
+                            .filter(disk ->
+                                    disk.containsKey("@key")
+                                            && ProfileCondition.any(
+                                                    disks.orElseThrow().changed, disk))
+                            .map(disk -> String.valueOf(disk.get("@key")))
+                            .sorted()
+                            .toList();
+            return Optional.of(
+                    new StorageFact.Closed(profile, name, NodeClosure.UNREADY, 0, changed));
         }
         return room.filter(its ->
                         open.stream().allMatch(disk -> ProfileCondition.any(its.booked, disk)))
@@ -178,7 +193,8 @@ public record NodeRules(
                                 profile,
                                 name,
                                 NodeClosure.BOOKED,
-                                open.stream().mapToInt(its::freePercent).min().orElse(0)));
+                                open.stream().mapToInt(its::freePercent).min().orElse(0),
+                                List.of()));
     }
 
     /** Returns a host's name as a Node would have it. A kubelet writes it in lower case. */

@@ -76,6 +76,7 @@ nodes:
       when: [{path: "conditions[type=Ready].status", notIn: ["True"]}]
     - state: Unknown
       when: [{path: "conditions[type=Ready].status", is: Absent}]
+    changed: [{path: "conditions[type=Ready].reason", in: [DiskFilesystemChanged]}]
     room:
       specs: spec.disks
       closed: [{path: allowScheduling, in: ["false"]}]

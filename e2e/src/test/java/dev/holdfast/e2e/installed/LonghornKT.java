@@ -423,6 +423,22 @@ final class LonghornKT {
     }
 
     @Test
+    void thePrintedCommandAddsAWipedDiskAnew(@TempDir Path work) throws IOException {
+        SimulatedLonghorn longhorn = cluster.addLonghorn("longhorn", 3);
+        String namespace = start(SINGLE, 1);
+        awaitCopies(longhorn, namespace, 3);
+        longhorn.change(model -> nodes.subList(1, 3).forEach(model::wipeDisk));
+        Matcher command =
+                Pattern.compile("disk=.*")
+                        .matcher(holdfast.run("drain-check", nodes.getFirst(), "--replace").out());
+        assertThat(command.find()).isTrue();
+
+        withRecipe(work, cluster.kubeconfig()).succeed("sh", "-c", command.group());
+
+        assertThat(awaitCopies(longhorn, namespace, 2)).isEqualTo(nodes.subList(0, 2));
+    }
+
+    @Test
     @Tag("full")
     void aReplacementThatTheLastReleaseBeganIsFinished(@TempDir Path work) throws Exception {
         SimulatedLonghorn longhorn = cluster.addLonghorn("longhorn", 3);

@@ -133,7 +133,7 @@ record VolumeBaseline(Map<String, Integer> copies) {
      * Returns the words that say why a copy is not being rebuilt, to follow the count of copies.
      */
     static String because(Optional<StorageRemedy.NoRebuild> obstacle) {
-        return obstacle.map(why -> ", and " + why.cause() + ": " + why.action()).orElse("");
+        return obstacle.map(why -> ", and " + why.cause() + ": " + why.text()).orElse("");
     }
 
     /** Returns how many copies a volume has, if that is fewer than before the wave. */

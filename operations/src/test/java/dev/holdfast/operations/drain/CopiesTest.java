@@ -85,6 +85,7 @@ final class CopiesTest extends Drains {
                         "storage",
                         "serves-",
                         Map.of(),
+                        Map.of(),
                         Set.of(StorageHabit.MOVES_LAST),
                         Optional.empty(),
                         Optional.empty());

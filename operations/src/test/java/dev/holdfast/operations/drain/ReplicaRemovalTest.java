@@ -86,6 +86,15 @@ final class ReplicaRemovalTest extends Drains {
     }
 
     @Test
+    void aDiskThatLonghornNoLongerUsesIsNamedWhileACopyWaitsForIt() {
+        longhorn.addsDisksAnew = false;
+        threeReplicas();
+
+        assertThat(stopped(FIRST, Flag.REPLACE))
+                .contains("remove disk default-disk of a1 in longhorn and add it anew");
+    }
+
+    @Test
     void noReplicaIsDeletedOnceItsProofIsGone() {
         longhorn.volume("v1", List.of("a1", "b1"));
         longhorn.settle();

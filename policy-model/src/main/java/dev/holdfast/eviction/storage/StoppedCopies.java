@@ -95,9 +95,17 @@ public final class StoppedCopies {
                 listed.copies().stream()
                         .map(copy ->
                                 copy.node().equals(node) || (works && isOut(view, listed, copy))
-                                        ? copy.as(Copy.State.Stale)
+                                        ? stopped(copy)
                                         : copy)
                         .toList());
+    }
+
+    private static Copy stopped(Copy copy) {
+        Copy stale = copy.as(Copy.State.Stale);
+        boolean doubtful = copy.state() == Copy.State.Unknown && copy.past().wiped() > 0;
+        return (copy.serves() || doubtful) && copy.standing() == Copy.Standing.USUAL
+                ? stale.with(Copy.Standing.SUPPOSED_STOPPED)
+                : stale;
     }
 
     private static boolean isOut(ClusterView view, Listed listed, Copy copy) {

@@ -4,6 +4,7 @@ import dev.holdfast.reason.HoldfastCommand;
 import dev.holdfast.reason.NodeClosure;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.StorageRemedy;
+import dev.holdfast.reason.StorageRemedy.AddDisksAnew;
 import dev.holdfast.reason.StorageRemedy.NoRebuild;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.ClusterView;
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) {
     private static final Hosts UNKNOWN =
-            new Hosts("", "", Map.of(), Set.of(), Optional.empty(), Optional.empty());
+            new Hosts("", "", Map.of(), Map.of(), Set.of(), Optional.empty(), Optional.empty());
 
     /** Creates the prediction for a volume. Empty unless its storage system lists its copies. */
     public static Optional<VolumeRepair> of(ClusterView view, @Nullable VolumeState volume) {
@@ -132,15 +133,17 @@ public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) 
         if (listed.copies().stream().noneMatch(VolumeRepair::isUncounted)) {
             return Optional.empty();
         }
-        List<String> wiped =
-                nodesOf(copy -> isUncounted(copy) && copy.state() == Copy.State.DiskFailed);
+        List<String> wiped = nodesOf(copy -> isUncounted(copy) && !isDoubtful(copy));
         List<String> newer =
                 nodesOf(copy -> copy.state() == Copy.State.Rebuilding || isDoubtful(copy));
         if (newer.isEmpty() && listed.withData().allMatch(wiped::contains)) {
             return Optional.of(new StorageRemedy.LastCopyWiped(subject(), wiped, moveOfMember()));
         }
         boolean hasOlder =
-                listed.serving()
+                listed.copies().stream()
+                        .filter(copy ->
+                                copy.serves() || (isSupposedStopped(copy) && !isUncounted(copy)))
+                        .map(Copy::node)
                         .anyMatch(host ->
                                 listed.runs(view, host) && !Listed.isBeingRemoved(view, host));
         Optional<String> vouch =
@@ -179,7 +182,11 @@ public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) 
     }
 
     private static boolean isDoubtful(Copy copy) {
-        return isUncounted(copy) && copy.state() == Copy.State.Unknown;
+        return isUncounted(copy) && (copy.state() == Copy.State.Unknown || isSupposedStopped(copy));
+    }
+
+    private static boolean isSupposedStopped(Copy copy) {
+        return copy.standing() == Copy.Standing.SUPPOSED_STOPPED;
     }
 
     private static boolean isUncounted(Copy copy) {
@@ -204,8 +211,19 @@ public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) 
                         && targets().findAny().isEmpty();
         return ofTrustedWipedCopies()
                 .or(this::ofDetached)
+                .or(this::ofChangedDisks)
                 .or(() -> closed ? Optional.of(noTarget(_ -> false)) : Optional.empty())
                 .or(this::ofLostCopy);
+    }
+
+    /** Finds the wiped disks for which a missing copy waits. */
+    private Optional<NoRebuild> ofChangedDisks() {
+        Map<String, List<String>> disks = hosts().changedDisks();
+        return disks.isEmpty()
+                        || isRebuilding()
+                        || hasTargets(listed.wanted() - listed.living(view), _ -> false)
+                ? Optional.empty()
+                : Optional.of(new AddDisksAnew(listed.system(), hosts().namespace(), disks));
     }
 
     /** Finds a lost copy that holds up its own replacement for as long as it is listed. */
