@@ -155,9 +155,33 @@ final class ReplacedCopiesTest {
                 writtenReplicas("n1");
             }
 
-            assertThat(reasons("n1")).as(source).containsExactly(reason);
+            // Longhorn says that its volume has data, whatever the PersistentVolume's phase.
+            boolean listed = source.equals("longhorn") && reason.equals("available");
+            assertThat(reasons("n1")).as(source).containsExactly(listed ? "none" : reason);
             assertThat(reasons("n2")).as(source).isEmpty();
         }
+    }
+
+    @Test
+    void anAvailableVolumeOfAStorageSystemThatCannotBeReadKeepsTheNode() throws IOException {
+        add(
+                "v1",
+                "PersistentVolume",
+                "metadata: {name: pv}, spec: {csi: {driver: linstor.csi.linbit.com, volumeHandle: v}}, status: {phase: Available}");
+
+        assertThat(reasons("n1")).containsExactly("none");
+    }
+
+    @Test
+    void anAvailableVolumeGoesForTheReasonThatLonghornGives() throws IOException {
+        persistentVolume("longhorn", "Available", "Retain", false);
+        replicas("", "", "n1");
+        assertThat(reasons("n1")).containsExactly("never_written");
+
+        objects.clear();
+        persistentVolume("longhorn", "Available", "Retain", false);
+        writtenReplicas("n1", "n2");
+        assertThat(reasons("n1")).containsExactly("other_copy");
     }
 
     @Test

@@ -8,7 +8,10 @@ package dev.holdfast.view;
 public enum VolumeRetention {
     /** Somebody may need the data. */
     KEPT,
-    /** The PersistentVolume is Available, and has no {@code claimRef}. */
+    /**
+     * The PersistentVolume is Available, has no {@code claimRef}, and is of no storage system that
+     * lists copies.
+     */
     AVAILABLE,
     /** The PersistentVolume is Released, and has the reclaim policy {@code Delete}. */
     RELEASED_FOR_DELETION,

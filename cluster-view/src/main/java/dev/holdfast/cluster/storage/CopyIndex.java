@@ -248,10 +248,13 @@ public final class CopyIndex {
 
     /** Returns whether a volume's data is wanted, with what the storage system adds to that. */
     public VolumeRetention retention(PersistentVolume volume, String key) {
-        if (volume.retention() != VolumeRetention.KEPT
-                || profile.copies().isEmpty()
-                || !(trust instanceof Trust.Fresh)) {
+        if (profile.copies().isEmpty()
+                || volume.retention() == VolumeRetention.RELEASED_FOR_DELETION) {
             return volume.retention();
+        }
+        // Available says nothing here: a restored backup has data before its first claim.
+        if (!(trust instanceof Trust.Fresh)) {
+            return VolumeRetention.KEPT;
         }
         if (!lists(key)) {
             return facts.isEmpty() ? VolumeRetention.KEPT : VolumeRetention.NOT_IN_STORAGE;
