@@ -718,6 +718,12 @@ components:
                 type: string
               provenBy:
                 type: string
+              members:
+                type: array
+                items:
+                  type: string
+              kind:
+                type: string
     NodeTable:
       type: object
       required:
@@ -819,6 +825,12 @@ components:
                       type: string
                     provenBy:
                       type: string
+                    members:
+                      type: array
+                      items:
+                        type: string
+                    kind:
+                      type: string
         findings:
           type: array
           items:
@@ -916,6 +928,12 @@ components:
                       type: string
                     provenBy:
                       type: string
+                    members:
+                      type: array
+                      items:
+                        type: string
+                    kind:
+                      type: string
               border:
                 type: object
                 required:
@@ -985,6 +1003,12 @@ components:
                     reason:
                       type: string
                     provenBy:
+                      type: string
+                    members:
+                      type: array
+                      items:
+                        type: string
+                    kind:
                       type: string
               border:
                 type: object

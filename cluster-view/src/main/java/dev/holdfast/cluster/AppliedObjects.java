@@ -228,6 +228,7 @@ public final class AppliedObjects implements ObjectSink {
                     ObservedObject.OfDrivers _,
                     ObservedObject.OfCsiDriver _,
                     ObservedObject.OfDrains _,
+                    ObservedObject.OfBackingImage _,
                     ObservedObject.OfListed _,
                     ObservedObject.OfOther _ ->
                     Optional.empty();

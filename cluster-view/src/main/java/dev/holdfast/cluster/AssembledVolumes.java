@@ -137,6 +137,15 @@ final class AssembledVolumes {
                         profile.copies().isPresent() && profile.drivers().contains(driver));
     }
 
+    /** As {@link CopyIndex#disks}, for the storage system of a driver. */
+    Map<String, Map<String, VolumeState.Copy.State>> disksOf(String driver) {
+        return sources.stream()
+                .filter(source -> source.profile().drivers().contains(driver))
+                .findFirst()
+                .map(CopyIndex::disks)
+                .orElse(Map.of());
+    }
+
     List<StorageProfile> usedProfiles() {
         return sources.stream().filter(CopyIndex::hasVolumes).map(CopyIndex::profile).toList();
     }

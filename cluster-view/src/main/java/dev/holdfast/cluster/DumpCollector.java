@@ -4,6 +4,7 @@ import dev.holdfast.cluster.bundle.BundleGap;
 import dev.holdfast.cluster.bundle.BundleInventory;
 import dev.holdfast.cluster.document.ObjectSink;
 import dev.holdfast.cluster.document.TracedTree;
+import dev.holdfast.cluster.object.BackingImage;
 import dev.holdfast.cluster.object.BudgetReader;
 import dev.holdfast.cluster.object.Field;
 import dev.holdfast.cluster.object.ListedFactReader;
@@ -185,6 +186,7 @@ final class DumpCollector implements ObjectSink {
         List<DataPlacementPolicy> policies = new ArrayList<>();
         Map<ObjectId, Map<?, ?>> wanted = new TreeMap<>();
         List<WipedNode> wiped = new ArrayList<>();
+        List<BackingImage> images = new ArrayList<>();
         List<ListedFact> facts = new ArrayList<>(List.of(new ListedFact.Listing()));
         for (ObjectVersions.Seen each :
                 new ObjectVersions(files::isOfBundle, errors::add, warnings::add).newest(seen)) {
@@ -192,6 +194,8 @@ final class DumpCollector implements ObjectSink {
                 policies.add(policy);
             } else if (each.fact() instanceof ObservedObject.OfDrains drains) {
                 wiped.addAll(drains.wiped());
+            } else if (each.fact() instanceof ObservedObject.OfBackingImage(var image)) {
+                images.add(image);
             } else {
                 assembly.put(each.id(), each.fact());
             }
@@ -208,13 +212,20 @@ final class DumpCollector implements ObjectSink {
         }
         answers.putInto(assembly);
         facts.addAll(answers.listed());
+        facts.addAll(answers.snapshots());
+        // Other files without a BackingImage do not tell whether the cluster has none.
+        if (!images.isEmpty() || infos.stream().anyMatch(DumpInfo::backingImages)) {
+            facts.add(assembly.locate(images));
+        }
         if (!infos.stream().allMatch(DumpInfo::classTerms)) {
             facts.add(new ListedFact.ClassTermsUnread());
         }
         copied.putAll(answers.copies());
         ClusterView view =
                 assembly.view().withPolicies(policies).apply(new Change.ListedPut(facts));
-        view = view.applyAll(WipedCopies.corrections(view, wiped));
+        view =
+                view.applyAll(WipedCopies.corrections(view, wiped))
+                        .apply(WipedCopies.ofDisks(view, wiped));
         if (view.nodeCount() > 0) {
             excuseBundles(files);
         }

@@ -20,6 +20,7 @@ import java.util.TreeMap;
  * @param budgetsUnread why PodDisruptionBudgets may be missing
  * @param presets the names of those whose settings it has
  * @param classTerms whether it has all parameters of StorageClasses, as dumps since 0.7.0 do
+ * @param backingImages whether Longhorn's BackingImages were listed
  */
 public record DumpInfo(
         Optional<List<String>> namespaces,
@@ -28,7 +29,8 @@ public record DumpInfo(
         List<String> unlisted,
         Optional<String> budgetsUnread,
         List<String> presets,
-        boolean classTerms) {
+        boolean classTerms,
+        boolean backingImages) {
     private static final String KIND = "DumpInfo";
 
     /**
@@ -71,7 +73,8 @@ public record DumpInfo(
                 info.at("unlisted").textItems(),
                 info.at("budgetsUnread").nonEmptyText().map(Printable::escape),
                 info.at("presets").textItems(),
-                info.at("classTerms").flag());
+                info.at("classTerms").flag(),
+                info.at("backingImages").flag());
     }
 
     /** As an object of a dump that is judged as of this time. */
@@ -87,6 +90,9 @@ public record DumpInfo(
         budgetsUnread.ifPresent(cause -> tree.put("budgetsUnread", cause));
         tree.put("presets", presets);
         tree.put("classTerms", classTerms);
+        if (backingImages) {
+            tree.put("backingImages", true);
+        }
         return tree;
     }
 }

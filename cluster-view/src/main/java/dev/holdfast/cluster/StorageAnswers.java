@@ -7,9 +7,11 @@ import dev.holdfast.cluster.object.StorageFact;
 import dev.holdfast.cluster.storage.CopyIndex;
 import dev.holdfast.cluster.storage.RestReader;
 import dev.holdfast.cluster.storage.RestRequests;
+import dev.holdfast.cluster.storage.RestSnapshots;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.report.ReportDocument;
+import dev.holdfast.view.DiskImage;
 import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.VolumeLayout;
 import java.io.IOException;
@@ -41,6 +43,9 @@ final class StorageAnswers {
     private final Map<String, Map<String, Map<String, Map<?, ?>>>> answers = new TreeMap<>();
     private final Map<String, String> files = new HashMap<>();
 
+    /** By profile, why an answer is missing that another attempt may get. */
+    private final Map<String, String> failures = new HashMap<>();
+
     private record Answer(Map<String, Object> object, TracedTree traced, String file, int line) {}
 
     StorageAnswers(
@@ -51,22 +56,24 @@ final class StorageAnswers {
     }
 
     /** As {@link ViewAssembly#ask}. After an answer that cannot be read, no server is believed. */
-    static Set<ObjectId> askAgain(
+    static ViewAssembly.Answered askAgain(
             Dump.Options options, ViewAssembly assembly, Set<ObjectId> before) {
         List<StorageProfile> asked =
                 options.profiles().stream().filter(profile -> profile.rest().isPresent()).toList();
         assembly.put(
                 before.stream().collect(Collectors.toMap(id -> id, _ -> List.<StorageFact>of())));
         asked.forEach(profile -> assembly.trust(profile, new CopyIndex.Trust.Fresh()));
-        return new StorageAnswers(
+        StorageAnswers answers =
+                new StorageAnswers(
                         options,
                         error ->
                                 asked.forEach(profile ->
                                         assembly.trust(
                                                 profile,
                                                 new CopyIndex.Trust.Lost(error.message()))),
-                        _ -> {})
-                .putInto(assembly);
+                        _ -> {});
+        Set<ObjectId> objects = answers.putInto(assembly);
+        return new ViewAssembly.Answered(objects, answers.snapshots());
     }
 
     static boolean holds(ObjectId id) {
@@ -91,6 +98,23 @@ final class StorageAnswers {
                 .stream()
                 .map(node -> LinstorLayout.labelsOf(node.getKey(), node.getValue()))
                 .toList();
+    }
+
+    /** What the answers that {@link #putInto} has read say about snapshots. */
+    List<ListedFact> snapshots() {
+        return options.profiles().stream().flatMap(profile -> snapshots(profile).stream()).toList();
+    }
+
+    private Optional<ListedFact> snapshots(StorageProfile profile) {
+        return DiskImage.Source.of(profile.drivers())
+                .flatMap(source ->
+                        Optional.ofNullable(failures.get(profile.name()))
+                                .<ListedFact>map(
+                                        cause -> new ListedFact.DiskImagesFailed(source, cause))
+                                .or(() ->
+                                        RestSnapshots.read(
+                                                source,
+                                                answers.getOrDefault(profile.name(), Map.of()))));
     }
 
     /** With {@link Dump.Options#copies}: what {@link #putInto} has read of each answer. */
@@ -139,6 +163,7 @@ final class StorageAnswers {
             }
         } catch (IOException e) {
             given.removeIf(own);
+            failures.put(profile.name(), String.valueOf(e.getMessage()));
             assembly.trust(profile, new CopyIndex.Trust.Lost(String.valueOf(e.getMessage())));
         }
     }
@@ -156,6 +181,12 @@ final class StorageAnswers {
                             ? "answer: the body of the answer is needed"
                             : "source and request: no profile has them";
             errors.accept(new DumpFinding(file, line, name, "", message));
+            return;
+        }
+        if (asked.get().onlyCommands()
+                && answer instanceof Map<?, ?> fields
+                && fields.get(RestRequests.FAILED) != null) {
+            failures.put(source, "the request for " + asked.get().path() + " failed");
             return;
         }
         try {
@@ -197,7 +228,9 @@ final class StorageAnswers {
         answers.forEach((source, answered) -> {
             StorageProfile profile = profile(source).orElseThrow();
             for (RestRequests.Request request : profile.rest().orElseThrow().requests()) {
-                if (!request.optional() && !answered.containsKey(request.name())) {
+                if (!request.optional()
+                        && !request.onlyCommands()
+                        && !answered.containsKey(request.name())) {
                     warnings.accept(
                             new DumpFinding(
                                     files.getOrDefault(source, ""),

@@ -1,5 +1,6 @@
 package dev.holdfast.cluster;
 
+import dev.holdfast.cluster.object.BackingImage;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
@@ -10,6 +11,8 @@ import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseFacts;
+import dev.holdfast.view.DiskImage;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PendingPolicy;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -107,6 +110,7 @@ public final class ViewAssembly {
             case ObservedObject.OfNamespace(_, var label, _) ->
                     put(new Change.LocalityPut(id.name(), byLabel.modeOf(id.name(), label)));
             case ObservedObject.OfDrains _,
+                    ObservedObject.OfBackingImage _,
                     ObservedObject.OfListed _ -> {} // they are added to a whole view
             case ObservedObject.OfOther _ -> {} // no rule reads it
         }
@@ -270,8 +274,21 @@ public final class ViewAssembly {
      *
      * @param before what they spoke of last time
      */
-    public Set<ObjectId> ask(Dump.Options options, Set<ObjectId> before) {
+    public Answered ask(Dump.Options options, Set<ObjectId> before) {
         return StorageAnswers.askAgain(options, this, before);
+    }
+
+    /**
+     * What the servers of storage systems have answered.
+     *
+     * @param objects those that are in the view now
+     * @param snapshots the facts about snapshots, which are not in the view
+     */
+    public record Answered(Set<ObjectId> objects, List<ListedFact> snapshots) {}
+
+    /** Returns which nodes have Longhorn's backing images, by the disks that were put so far. */
+    public ListedFact locate(List<BackingImage> images) {
+        return BackingImage.locate(images, volumes.disksOf(DiskImage.Source.LONGHORN.driver()));
     }
 
     private void putDriver(String name, boolean attachRequired) {

@@ -26,6 +26,27 @@ public sealed interface ListedFact {
      */
     record ClassTermsUnread() implements ListedFact {}
 
+    /** All snapshots or backing images of a storage system. Without this, they were not read. */
+    record DiskImages(DiskImage.Source source, List<DiskImage> all) implements ListedFact {}
+
+    /**
+     * The read of a storage system's snapshots or backing images has failed, and not for lack of a
+     * permission.
+     *
+     * @param cause a clause for users
+     */
+    record DiskImagesFailed(DiskImage.Source source, String cause) implements ListedFact {}
+
+    /** A VolumeSnapshotContent whose data may be a {@link DiskImage}. */
+    record SnapshotContent(DiskImage.Source source, String name) implements ListedFact {}
+
+    /**
+     * A drain has begun to wipe the disks of a node.
+     *
+     * @param at in seconds since the epoch
+     */
+    record WipedDisks(String node, long at) implements ListedFact {}
+
     /** A VolumeAttachment. */
     record Attachment(String volume, String node, String driver, boolean attached)
             implements ListedFact {}

@@ -41,6 +41,10 @@ public final class ListedFacts {
                     ListedFact.WipedCopiesUnread _,
                     ListedFact.ClassTermsUnread _ ->
                     "";
+            case ListedFact.DiskImages it -> it.source().driver();
+            case ListedFact.DiskImagesFailed it -> it.source().driver();
+            case ListedFact.SnapshotContent it -> it.source().driver();
+            case ListedFact.WipedDisks it -> it.node();
             case ListedFact.GrowingClaim it -> it.key();
             case ListedFact.ReleasedVolume it -> it.name();
             case ListedFact.DiskPool it -> it.node();

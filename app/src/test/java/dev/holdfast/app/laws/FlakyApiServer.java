@@ -3,6 +3,10 @@ package dev.holdfast.app.laws;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.holdfast.app.Run;
+import dev.holdfast.kube.ClusterClient;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -53,6 +57,15 @@ final class FlakyApiServer implements AutoCloseable {
                         .toArray(String[]::new));
     }
 
+    /** Returns a client of this server, which the caller closes. */
+    KubernetesClient client() {
+        return ClusterClient.of(
+                new ConfigBuilder(Config.empty())
+                        .withMasterUrl("http://127.0.0.1:" + server.getAddress().getPort())
+                        .withRequestRetryBackoffLimit(0)
+                        .build());
+    }
+
     void fail(String path, int code, int times) {
         failing = path;
         status = code;
@@ -64,6 +77,9 @@ final class FlakyApiServer implements AutoCloseable {
             String path = exchange.getRequestURI().getPath();
             asked.add(path);
             int code = path.equals(failing) && failures.getAndDecrement() > 0 ? status : 200;
+            if (Objects.toString(exchange.getRequestURI().getQuery(), "").contains("watch=true")) {
+                code = 403;
+            }
             if (code == 429 && failures.get() < 10) {
                 exchange.getResponseHeaders().add("Retry-After", "0");
             }
@@ -84,6 +100,10 @@ final class FlakyApiServer implements AutoCloseable {
     }
 
     private Optional<Object> content(String path, String query) {
+        if (path.endsWith("/selfsubjectaccessreviews")) {
+            // So a watched view lists again.
+            return Optional.of(Map.of("status", Map.of("allowed", false)));
+        }
         Matcher list = LIST.matcher(path);
         if (list.matches()) {
             return Optional.of(

@@ -3,6 +3,7 @@ package dev.holdfast.cluster.live;
 import dev.holdfast.cluster.Dump;
 import dev.holdfast.cluster.StorageServers;
 import dev.holdfast.cluster.document.ObjectSink;
+import dev.holdfast.cluster.object.BackingImage;
 import dev.holdfast.cluster.object.BudgetReader;
 import dev.holdfast.cluster.object.DrainLease;
 import dev.holdfast.cluster.object.Field;
@@ -17,6 +18,8 @@ import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.kube.ApiErrors;
 import dev.holdfast.kube.ApiResource;
 import dev.holdfast.kube.ListRequest;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.DiskImage;
 import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.VolumeLayout;
 import dev.holdfast.view.VolumeState;
@@ -45,14 +48,12 @@ import tools.jackson.databind.json.JsonMapper;
  * @param read as from a dump
  * @param refused the resources that the API server did not let them list, and what it said
  * @param namespaces those that were read; one empty name for all
- * @param unreadStorage the {@linkplain VolumeState#unread stand-ins} for storage systems that they
- *     may not list
+ * @param additions what the view of {@code read} lacks, because no object says it: the {@linkplain
+ *     VolumeState#unread stand-ins} for storage systems that they may not list, and that Longhorn's
+ *     backing images were listed, even if there are none
  */
 public record ClusterListing(
-        Dump read,
-        Map<String, String> refused,
-        List<String> namespaces,
-        List<VolumeState> unreadStorage) {
+        Dump read, Map<String, String> refused, List<String> namespaces, List<Change> additions) {
 
     /** Its key in {@link #refused}. */
     public static final String DRAIN_LEASE = "the copies that holdfast drain has wiped";
@@ -78,12 +79,12 @@ public record ClusterListing(
             Consumer<ApiResource> progress) {
         List<String> namespaces = new ArrayList<>(asked.isEmpty() ? List.of("") : asked);
         Map<String, String> refused = new TreeMap<>();
-        List<VolumeState> unreadStorage = new ArrayList<>();
+        List<Change> additions = new ArrayList<>();
         Dump read =
                 Dump.of(
                         sink ->
                                 new Reader(client, profiles, sink, refused, progress)
-                                        .all(namespaces, unreadStorage::add),
+                                        .all(namespaces, additions::add),
                         new Dump.Options(
                                 profiles,
                                 Set.of(Dump.CONFIG_MAP),
@@ -91,7 +92,7 @@ public record ClusterListing(
                                 copies,
                                 servers));
         return new ClusterListing(
-                read, Map.copyOf(refused), List.copyOf(namespaces), List.copyOf(unreadStorage));
+                read, Map.copyOf(refused), List.copyOf(namespaces), List.copyOf(additions));
     }
 
     /**
@@ -229,7 +230,7 @@ public record ClusterListing(
         }
 
         /** Adds the further namespaces that it reads to these. */
-        void all(List<String> namespaces, Consumer<VolumeState> unreadStorage) {
+        void all(List<String> namespaces, Consumer<Change> additions) {
             Kinds.EVERYWHERE.stream()
                     .filter(each -> !each.namespaced())
                     .forEach(each -> list(each, "", refused::put));
@@ -277,8 +278,10 @@ public record ClusterListing(
                                 (name, _) -> {
                                     if (profile.copies().isPresent()
                                             && isServed(client, resource)) {
-                                        unreadStorage.accept(
-                                                profile.unreadVolumes("you may not list " + name));
+                                        additions.accept(
+                                                new Change.VolumePut(
+                                                        profile.unreadVolumes(
+                                                                "you may not list " + name)));
                                     }
                                 });
                     }
@@ -296,6 +299,26 @@ public record ClusterListing(
                     .distinct()
                     .flatMap(profile -> profile.settings().stream())
                     .forEach(setting -> list(setting, "", (_, _) -> {}));
+            images(additions);
+        }
+
+        /** Lists what tells of snapshots and backing images. Only {@code --replace} needs them. */
+        private void images(Consumer<Change> additions) {
+            List<DiskImage.Source> sources =
+                    Stream.concat(used.stream(), offered.stream())
+                            .flatMap(profile -> DiskImage.Source.of(profile.drivers()).stream())
+                            .toList();
+            if (sources.contains(DiskImage.Source.LONGHORN)
+                    && list(BackingImage.RESOURCE, "", (_, _) -> {})) {
+                additions.accept(
+                        new Change.ListedPut(
+                                List.of(
+                                        new ListedFact.DiskImages(
+                                                DiskImage.Source.LONGHORN, List.of()))));
+            }
+            if (!sources.isEmpty()) {
+                list(Kinds.SNAPSHOT_CONTENT, "", (_, _) -> {});
+            }
         }
 
         private void within(String namespace, BiConsumer<String, String> forbidden) {
@@ -314,7 +337,8 @@ public record ClusterListing(
                     });
         }
 
-        private void list(
+        /** Returns whether the user may list the resource. */
+        private boolean list(
                 ApiResource resource, String namespace, BiConsumer<String, String> forbidden) {
             try {
                 ListRequest.of(resource, namespace)
@@ -333,9 +357,11 @@ public record ClusterListing(
                                     sink.accept(object, "the cluster", 0);
                                     progress.accept(resource);
                                 });
+                return true;
             } catch (KubernetesClientException e) {
                 requireForbidden(e);
                 forbidden.accept(Kinds.name(resource), ApiErrors.of(e));
+                return false;
             }
         }
 

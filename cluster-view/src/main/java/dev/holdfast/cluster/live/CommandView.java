@@ -11,6 +11,8 @@ import dev.holdfast.kube.ApiResource;
 import dev.holdfast.kube.ListRequest;
 import dev.holdfast.kube.ResourceList;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DiskImage;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PodState;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -48,8 +50,8 @@ public final class CommandView implements AutoCloseable {
     private final Map<ApiResource, CommandSource> sources = new ConcurrentHashMap<>();
     private final Map<List<Object>, Listed> lists = new HashMap<>();
 
-    /** What the servers of storage systems spoke of last time. */
-    private Set<ObjectId> answered = Set.of();
+    /** What the servers of storage systems said last time. */
+    private ViewAssembly.Answered answered = new ViewAssembly.Answered(Set.of(), List.of());
 
     /**
      * Whether a watch has missed a change. The others have probably lost their connections, too.
@@ -116,7 +118,7 @@ public final class CommandView implements AutoCloseable {
         if (askedAt.isBefore(oldest)
                 && installed.stream().anyMatch(profile -> profile.rest().isPresent())) {
             askedAt = Instant.now();
-            answered = updater.call(assembly -> assembly.ask(options, answered));
+            answered = updater.call(assembly -> assembly.ask(options, answered.objects()));
         }
         return view();
     }
@@ -182,7 +184,7 @@ public final class CommandView implements AutoCloseable {
      */
     public Set<ObjectId> objectsOfCopies(Collection<String> volumes) {
         Set<ObjectId> all = updater.call(assembly -> assembly.objectsOfCopies(volumes));
-        if (all.removeAll(answered)) {
+        if (all.removeAll(answered.objects())) {
             askedAt = Instant.MIN;
         }
         return all;
@@ -198,6 +200,32 @@ public final class CommandView implements AutoCloseable {
         return objects.current(kind, namespace)
                 .<ResourceList>map(all -> new ResourceList.Found(List.copyOf(all.values())))
                 .orElseGet(() -> listed(kind, namespace));
+    }
+
+    /**
+     * Returns what is known about snapshots and backing images, which {@link #view} lacks. They are
+     * listed and not watched, so the permission to list them is enough.
+     */
+    public List<ListedFact> diskImages() {
+        ListedImages images = new ListedImages(resource -> listed(resource, ""));
+        List<DiskImage.Source> installed =
+                updater.call(ViewAssembly::installedProfiles).stream()
+                        .flatMap(profile -> DiskImage.Source.of(profile.drivers()).stream())
+                        .toList();
+        List<ListedFact> facts = new ArrayList<>(answered.snapshots());
+        if (installed.contains(DiskImage.Source.LONGHORN)) {
+            facts.addAll(
+                    images.backingImages(all -> updater.call(assembly -> assembly.locate(all))));
+        }
+        for (DiskImage.Source source : installed) {
+            if (facts.stream()
+                    .noneMatch(fact ->
+                            fact instanceof ListedFact.DiskImages read
+                                    && read.source() == source)) {
+                facts.addAll(images.contents(source));
+            }
+        }
+        return facts;
     }
 
     private ResourceList listed(ApiResource kind, String namespace) {

@@ -70,6 +70,15 @@ public final class Kinds {
                             new ApiResource("openebs.io", version, "diskpools", "DiskPool", true))
                     .toList();
 
+    /** VolumeSnapshotContents. Only the commands list them, if they may. */
+    static final ApiResource SNAPSHOT_CONTENT =
+            new ApiResource(
+                    "snapshot.storage.k8s.io",
+                    "v1",
+                    "volumesnapshotcontents",
+                    "VolumeSnapshotContent",
+                    false);
+
     /** Pods. */
     public static final ApiResource POD = ApiResource.POD;
 

@@ -2,7 +2,9 @@ package dev.holdfast.cluster.object;
 
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.policy.document.Printable;
 import dev.holdfast.view.AccessModes;
+import dev.holdfast.view.DiskImage;
 import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PodNeeds;
 import java.util.HashMap;
@@ -46,6 +48,7 @@ public final class ListedFactReader {
                             .at("extendedResourceName")
                             .nonEmptyText()
                             .map(ListedFact.DeviceResource::new);
+            case "VolumeSnapshotContent.snapshot.storage.k8s.io" -> snapshotContent(root);
             case "DiskPool.openebs.io" -> diskPool(root);
             case "Node.longhorn.io" -> LonghornFacts.disks(root);
             case "Setting.longhorn.io" -> LonghornFacts.setting(root);
@@ -116,6 +119,19 @@ public final class ListedFactReader {
                                                 .at("storage"))
                 ? Optional.of(new ListedFact.GrowingClaim(key, capacity))
                 : Optional.empty();
+    }
+
+    /** Longhorn's other contents are snapshots inside replicas, or backups outside the cluster. */
+    private static Optional<ListedFact> snapshotContent(Field root) {
+        return DiskImage.Source.of(List.of(root.at("spec").at("driver").text()))
+                .filter(source ->
+                        source != DiskImage.Source.LONGHORN
+                                || Stream.of(root.at("status"), root.at("spec").at("source"))
+                                        .anyMatch(it ->
+                                                it.at("snapshotHandle").text().startsWith("bi://")))
+                .map(source ->
+                        new ListedFact.SnapshotContent(
+                                source, Printable.escape(Metadata.name(root))));
     }
 
     /** A pool that is faulted or not reached has no room. */

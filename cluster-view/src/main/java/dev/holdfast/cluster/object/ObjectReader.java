@@ -143,6 +143,8 @@ Pod.status.conditions lastProbeTime observedGeneration
                     id.equals(DrainLease.ID)
                             ? DrainLease.wiped(root).map(ObservedObject.OfDrains::new)
                             : Optional.empty();
+            case "BackingImage.longhorn.io" ->
+                    Optional.of(new ObservedObject.OfBackingImage(BackingImage.read(root)));
             case POLICY -> Optional.of(new ObservedObject.OfPolicy(policy(object)));
             case REPORT -> Optional.of(new ObservedObject.OfReport(ReportReader.read(object)));
             default -> {

@@ -56,6 +56,9 @@ public sealed interface ObservedObject {
     /** The Lease of {@code holdfast drain}. */
     record OfDrains(List<WipedNode> wiped) implements ObservedObject {}
 
+    /** A BackingImage of Longhorn. */
+    record OfBackingImage(BackingImage image) implements ObservedObject {}
+
     /** An object of which only the commands read something. */
     record OfListed(ListedFact fact) implements ObservedObject {}
 

@@ -32,6 +32,9 @@ public final class RestRound {
     /** What a gRPC gateway answers where a message is too large. */
     private static final int RESOURCE_EXHAUSTED = 429;
 
+    /** What a server answers if it lacks a path, or refuses it to this client. */
+    private static final Set<Integer> NOT_OFFERED = Set.of(401, 403, 404, 405, 501);
+
     private final RestClient client;
     private final StorageProfile profile;
 
@@ -52,33 +55,35 @@ public final class RestRound {
     public static Map<String, Object> once(RestEndpoint endpoint, Optional<String> serverName)
             throws IOException, InterruptedException {
         try (RestClient client = new RestClient(endpoint, serverName)) {
-            var objects = new RestRound(client, endpoint.profile()).ask();
-            return endpoint.profile().rest().orElseThrow().requests().stream()
-                    .collect(
-                            Collectors.toMap(
-                                    RestRequests.Request::name,
-                                    request ->
-                                            request.answer(
-                                                    objects.getOrDefault(request.name(), Map.of())
-                                                            .values())));
+            return new RestRound(client, endpoint.profile()).ask();
         }
     }
 
     /**
      * Asks everything.
      *
-     * @throws IOException when any answer is not to be had: half of the truth is none
+     * @throws IOException when any answer about volumes is not to be had: half of the truth is none
      */
-    Map<String, Map<String, Map<?, ?>>> ask() throws IOException, InterruptedException {
-        Map<String, Map<String, Map<?, ?>>> answers = new HashMap<>();
+    private Map<String, Object> ask() throws IOException, InterruptedException {
+        Map<String, Object> answers = new HashMap<>();
         for (RestRequests.Request request : profile.rest().orElseThrow().requests()) {
-            answers.put(request.name(), all(request));
+            try {
+                answers.put(request.name(), request.answer(all(request).values()));
+            } catch (IOException e) {
+                if (!request.onlyCommands()) {
+                    throw e;
+                }
+                if (!(e instanceof RestFailure failure && NOT_OFFERED.contains(failure.status()))) {
+                    answers.put(request.name(), Map.of(RestRequests.FAILED, true));
+                }
+            }
         }
         return answers;
     }
 
     /**
-     * The same, but each object is read as it arrives, and then dropped.
+     * Makes the requests of the running service. Each object is read as it arrives, and then
+     * dropped.
      *
      * @param facts gets what each says
      * @return the answers that copies are joined with
@@ -92,6 +97,9 @@ public final class RestRound {
                         .toList();
         Map<String, Map<String, Map<?, ?>>> answers = new HashMap<>();
         for (RestRequests.Request request : profile.rest().orElseThrow().requests()) {
+            if (request.onlyCommands()) {
+                continue;
+            }
             if (answers.keySet().containsAll(linked)) {
                 var reader = RestReader.each(profile, request.name(), answers, facts);
                 kept =

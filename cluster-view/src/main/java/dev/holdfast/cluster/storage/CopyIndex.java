@@ -77,6 +77,11 @@ public final class CopyIndex {
                 .toList();
     }
 
+    /** Returns by node and disk the best state that a copy there can have. */
+    public Map<String, Map<String, Copy.State>> disks() {
+        return trust instanceof Trust.Fresh ? Map.copyOf(disksByNode) : Map.of();
+    }
+
     /** Forgets a volume. */
     public void remove(PersistentVolume volume) {
         drop(volumesByKey, profile.join().key(volume), volume.name());

@@ -61,6 +61,12 @@ public record RestRequests(
      */
     public record Service(String name, int port, Optional<Boolean> tls) {}
 
+    /**
+     * The one field of what stands for the answer to a request with {@link Request#onlyCommands}
+     * that has failed. A request that the server lacks or refuses has no answer at all.
+     */
+    public static final String FAILED = "holdfast.dev/failed";
+
     public RestRequests {
         requests = List.copyOf(requests);
         events = List.copyOf(events);
@@ -86,6 +92,8 @@ public record RestRequests(
      * @param id what tells one object from the others
      * @param oneByOne what to ask where the server refuses the whole answer as too large
      * @param optional whether a dump may lack the answer, and a server the path
+     * @param onlyCommands whether the running service leaves it out. Its failure does not fail the
+     *     round, and a dump may lack the answer
      * @param keep all that copies read of the objects that they are joined with; empty for
      *     everything
      */
@@ -98,6 +106,7 @@ public record RestRequests(
             Optional<Paging> paging,
             Optional<OneByOne> oneByOne,
             @Schema.Default("false") boolean optional,
+            @Schema.Default("false") boolean onlyCommands,
             List<ValuePath> keep) {
         public Request {
             checkPath(path);

@@ -18,6 +18,7 @@ rest:
   - name: resources
     path: /v1/view/resources
     id: "{name}/{node_name}"
+  - {name: snapshots, path: /v1/view/snapshots, id: "{resource_name}/{name}", onlyCommands: true}
   events: [/v1/events/drbd/promotion, /v1/events/nodes]
   oneVolume: {request: resources, parameter: resources, event: resource_name}
 copies:

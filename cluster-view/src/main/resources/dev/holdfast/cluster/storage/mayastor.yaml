@@ -12,6 +12,14 @@ rest:
     items: entries
     id: spec.uuid
     paging: {size: 500, limit: max_entries, start: starting_token, next: next_token}
+  - name: snapshots
+    path: /v0/volumes/snapshots
+    items: entries
+    id: definition.spec.uuid
+    paging: {size: 500, limit: max_entries, start: starting_token, next: next_token}
+    onlyCommands: true
+  # A snapshot names its pools, and a pool its node.
+  - {name: pools, path: /v0/pools, id: id, onlyCommands: true}
   oneVolume: {request: volumes, path: /v0/volumes/}
 copies:
   request: volumes

@@ -72,6 +72,19 @@ final class RestSystemsIT {
     }
 
     @Test
+    void theRunningServiceAsksForNoSnapshots() throws IOException {
+        StorageProfile mayastor = named("mayastor");
+        server.recorded("/v0/nodes", "mayastor/nodes.json");
+        server.recorded(VOLUMES, "mayastor/volumes.json");
+        Recorder recorder = new Recorder(mayastor, "io.openebs.csi-mayastor");
+        try (RestSource source = start(mayastor, recorder, Optional.empty())) {
+            Recorder.await(() -> recorder.rounds() > 0, "a round");
+            assertThat(source.problem()).isEmpty();
+            assertThat(server.asked()).noneMatch(line -> line.matches(".*(snapshots|pools).*"));
+        }
+    }
+
+    @Test
     void aTokenThatLeadsNowhereNewIsNoAnswer() throws IOException {
         StorageProfile mayastor = inPagesOfTwo();
         server.recorded("/v0/nodes", "mayastor/nodes.json");

@@ -200,6 +200,9 @@ final class RestProfilesTest {
             throws IOException {
         Map<String, Map<String, Map<?, ?>>> answers = new HashMap<>();
         for (RestRequests.Request request : profile.rest().orElseThrow().requests()) {
+            if (request.onlyCommands()) {
+                continue;
+            }
             String file = "/rest/" + profile.name() + "/" + request.name() + ".json";
             try (InputStream in =
                     requireNonNull(RestProfilesTest.class.getResourceAsStream(file))) {

@@ -243,7 +243,9 @@ public final class DrainAssessor {
          */
         public Optional<ReplacedCopies> replacedCopies() {
             return replace
-                    ? none().replacedCopies(nodes).map(ReplacedCopies::new)
+                    ? none().replacedCopies(nodes)
+                            .map(volumes ->
+                                    new ReplacedCopies(volumes, none().replacedImages(nodes)))
                     : Optional.empty();
         }
 

@@ -2,23 +2,35 @@ package dev.holdfast.dryrun.drain;
 
 import dev.holdfast.dryrun.text.NodeNames;
 import dev.holdfast.eviction.storage.ReplacedCopy;
+import dev.holdfast.eviction.storage.ReplacedImage;
 import dev.holdfast.status.Wording;
+import dev.holdfast.view.DiskImage;
 import dev.holdfast.view.VolumeState;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The copies of volumes that are destroyed when nodes are replaced, each with the reason why that
- * is safe. Prints them as one sentence for a terminal, and one by one in JSON.
+ * The copies of volumes, snapshots and backing images that are destroyed when nodes are replaced,
+ * each with the reason why that is safe. Prints them as one sentence for a terminal, and one by one
+ * in JSON.
  */
-public record ReplacedCopies(List<ReplacedCopy> all) {
+public record ReplacedCopies(List<ReplacedCopy> all, List<ReplacedImage> images) {
     public ReplacedCopies {
         all = List.copyOf(all);
+        images = List.copyOf(images);
+    }
+
+    /** Creates a list without snapshots and backing images. */
+    public ReplacedCopies(List<ReplacedCopy> all) {
+        this(all, List.of());
     }
 
     /**
@@ -29,6 +41,8 @@ public record ReplacedCopies(List<ReplacedCopy> all) {
      * @param reason why the copy may go, or "none"
      * @param provenBy for the reason {@code other_copy}, the host with that copy
      * @param members for the reason {@code database}, the members that have the data
+     * @param kind {@code snapshot} or {@code backing_image}, which {@code volume} then names;
+     *     absent for a volume
      */
     public record Json(
             String node,
@@ -37,7 +51,8 @@ public record ReplacedCopies(List<ReplacedCopy> all) {
             Optional<String> claim,
             String reason,
             Optional<String> provenBy,
-            Optional<List<String>> members) {}
+            Optional<List<String>> members,
+            Optional<String> kind) {}
 
     /** The reasons in the order of the summary. Their names in lower case are those in JSON. */
     private enum Why {
@@ -57,8 +72,8 @@ public record ReplacedCopies(List<ReplacedCopy> all) {
             this.text = text;
         }
 
-        static Why of(ReplacedCopy copy) {
-            return copy.clearance().map(Why::of).orElse(NONE);
+        static Why of(Optional<ReplacedCopy.Clearance> clearance) {
+            return clearance.map(Why::of).orElse(NONE);
         }
 
         private static Why of(ReplacedCopy.Clearance clearance) {
@@ -79,29 +94,58 @@ public record ReplacedCopies(List<ReplacedCopy> all) {
     public ReplacedCopies on(List<String> nodes) {
         Set<String> names = Set.copyOf(nodes);
         return new ReplacedCopies(
-                all.stream().filter(copy -> names.contains(copy.node())).toList());
+                all.stream().filter(copy -> names.contains(copy.node())).toList(),
+                images.stream().filter(image -> names.contains(image.node())).toList());
     }
 
     /** Returns a sentence that says how many copies go with these nodes, and for which reasons. */
     public String summary(List<String> nodes) {
-        if (all.isEmpty()) {
-            return "No copy of a volume is on %s.".formatted(NodeNames.of(nodes));
-        }
+        List<ReplacedImage> known = images.stream().filter(it -> it.name().isPresent()).toList();
+        List<String> parts = new ArrayList<>();
+        part("volume", all.stream().map(ReplacedCopy::clearance)).ifPresent(parts::add);
+        known.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                it -> it.source().noun(), TreeMap::new, Collectors.toList()))
+                .forEach((noun, some) ->
+                        part(noun, some.stream().map(ReplacedImage::clearance))
+                                .ifPresent(parts::add));
+        images.stream()
+                .filter(it -> it.name().isEmpty())
+                .map(it ->
+                        "any of %s's %ss there, which were not read"
+                                .formatted(it.source().product(), it.source().noun()))
+                .distinct()
+                .forEach(parts::add);
+        return parts.isEmpty()
+                ? "No copy of a volume is on %s.".formatted(NodeNames.of(nodes))
+                : "Replacing %s destroys %s."
+                        .formatted(NodeNames.of(nodes), String.join(". It also destroys ", parts));
+    }
+
+    /** Counts the copies of one kind by their reasons. Empty if there are none. */
+    private Optional<String> part(
+            String noun, Stream<Optional<ReplacedCopy.Clearance>> clearances) {
         Map<Why, Integer> counts = new EnumMap<>(Why.class);
-        all.forEach(copy -> counts.merge(Why.of(copy), 1, Integer::sum));
-        return "Replacing %s destroys %s: %s."
-                .formatted(
-                        NodeNames.of(nodes),
-                        all.size() == 1 ? "1 copy of a volume" : all.size() + " copies of volumes",
-                        counts.entrySet().stream()
-                                .map(count ->
-                                        count.getValue()
-                                                + " "
-                                                + count.getKey().text
-                                                + (count.getKey() == Why.DATABASE
-                                                        ? namedMembers()
-                                                        : ""))
-                                .collect(Collectors.joining(", ")));
+        clearances.forEach(clearance -> counts.merge(Why.of(clearance), 1, Integer::sum));
+        int total = counts.values().stream().mapToInt(count -> count).sum();
+        return total == 0
+                ? Optional.empty()
+                : Optional.of(
+                        "%s: %s"
+                                .formatted(
+                                        total == 1
+                                                ? "1 copy of a " + noun
+                                                : total + " copies of " + noun + "s",
+                                        counts.entrySet().stream()
+                                                .map(count ->
+                                                        count.getValue()
+                                                                + " "
+                                                                + count.getKey().text
+                                                                + (count.getKey() == Why.DATABASE
+                                                                        ? namedMembers()
+                                                                        : ""))
+                                                .collect(Collectors.joining(", "))));
     }
 
     private String namedMembers() {
@@ -123,19 +167,42 @@ public record ReplacedCopies(List<ReplacedCopy> all) {
 
     /** Returns every copy for programs. */
     public List<Json> json() {
-        return all.stream()
-                .map(copy ->
-                        new Json(
-                                copy.node(),
-                                VolumeState.plainName(copy.volume().name()),
-                                copy.volume().hasPersistentVolume(),
-                                copy.claim(),
-                                Why.of(copy).name().toLowerCase(Locale.ROOT),
-                                copy.clearance().orElse(null)
-                                                instanceof ReplacedCopy.OtherCopy(String host)
-                                        ? Optional.of(host)
-                                        : Optional.empty(),
-                                membersOf(copy)))
+        return Stream.concat(
+                        all.stream().map(ReplacedCopies::json),
+                        images.stream().map(ReplacedCopies::json))
                 .toList();
+    }
+
+    private static Json json(ReplacedCopy copy) {
+        return new Json(
+                copy.node(),
+                VolumeState.plainName(copy.volume().name()),
+                copy.volume().hasPersistentVolume(),
+                copy.claim(),
+                Why.of(copy.clearance()).name().toLowerCase(Locale.ROOT),
+                provenBy(copy.clearance()),
+                membersOf(copy),
+                Optional.empty());
+    }
+
+    private static Json json(ReplacedImage image) {
+        return new Json(
+                image.node(),
+                image.name().orElse("*"),
+                false,
+                Optional.empty(),
+                Why.of(image.clearance()).name().toLowerCase(Locale.ROOT),
+                provenBy(image.clearance()),
+                Optional.empty(),
+                Optional.of(
+                        image.source() == DiskImage.Source.LONGHORN
+                                ? "backing_image"
+                                : "snapshot"));
+    }
+
+    private static Optional<String> provenBy(Optional<ReplacedCopy.Clearance> clearance) {
+        return clearance.orElse(null) instanceof ReplacedCopy.OtherCopy(String host)
+                ? Optional.of(host)
+                : Optional.empty();
     }
 }

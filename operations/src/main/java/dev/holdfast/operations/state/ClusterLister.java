@@ -14,7 +14,6 @@ import dev.holdfast.kube.ResourceList;
 import dev.holdfast.presets.discovery.NamespaceFacts;
 import dev.holdfast.presets.dump.ReadSettings;
 import dev.holdfast.presets.format.Preset;
-import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
@@ -126,12 +125,11 @@ public record ClusterLister(
     }
 
     /**
-     * Returns the view with stand-ins for storage systems and the drain's Lease that could not be
-     * read. Only answers that destroy copies of volumes depend on those.
+     * Returns the view with what is known about the reads of storage systems and of the drain's
+     * Lease. Only answers that destroy copies of volumes depend on those.
      */
     private static ClusterView withUnread(ClusterListing listing) {
-        ClusterView view =
-                listing.read().view().applyEach(listing.unreadStorage(), Change.VolumePut::new);
+        ClusterView view = listing.read().view().applyAll(listing.additions());
         return listing.refused().containsKey(ClusterListing.DRAIN_LEASE)
                 ? view.apply(WipedCopies.UNREAD)
                 : view;

@@ -18,6 +18,7 @@ import dev.holdfast.presets.dump.ReadSettings;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.SettingSource;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DiskImage;
 import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Software;
@@ -128,7 +129,13 @@ public final class DumpObjects {
                         .map(Preset::name)
                         .sorted()
                         .toList(),
-                !dump.view().listed().has(ListedFact.ClassTermsUnread.class));
+                !dump.view().listed().has(ListedFact.ClassTermsUnread.class),
+                situation
+                        .view()
+                        .listed()
+                        .about(ListedFact.DiskImages.class, DiskImage.Source.LONGHORN.driver())
+                        .findAny()
+                        .isPresent());
     }
 
     /** Returns a copy of a pod or a pod template, with the settings that presets read of it. */

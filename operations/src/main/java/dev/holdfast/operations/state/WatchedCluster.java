@@ -11,7 +11,9 @@ import dev.holdfast.exit.ExitCode;
 import dev.holdfast.kube.ResourceList;
 import dev.holdfast.operations.ClusterReader;
 import dev.holdfast.presets.format.Preset;
+import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ListedFact;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.PrintWriter;
 import java.time.Instant;
@@ -30,16 +32,20 @@ public record WatchedCluster(
         implements ClusterReader.Watched {
     @Override
     public Questions questions() throws CommandFailed {
-        return observed().questions(presets, options);
+        return observed(view.diskImages()).questions(presets, options);
     }
 
     @Override
     public Questions unjudged() throws CommandFailed {
-        return new Questions(options.apply(observed().situation(presets)));
+        return new Questions(options.apply(observed(List.of()).situation(presets)));
     }
 
-    /** Returns what the watches have now, and warns of what they could not deliver. */
-    private ObservedCluster observed() throws CommandFailed {
+    /**
+     * Returns what the watches have now, and warns of what they could not deliver.
+     *
+     * @param listed facts that no watch delivers
+     */
+    private ObservedCluster observed(List<ListedFact> listed) throws CommandFailed {
         DisruptionBudgets budgets = budgets();
         ClusterView seen = view.view();
         ListFaults faults = new ListFaults(seen, view.unreadable(), view.refused());
@@ -49,7 +55,7 @@ public record WatchedCluster(
             throw new CommandFailed(ExitCode.CANNOT_TELL, unusable.get());
         }
         return new ObservedCluster(
-                seen,
+                listed.isEmpty() ? seen : seen.apply(new Change.ListedPut(listed)),
                 new ResourceLister(view::objects, true).resources(),
                 Instant.now(),
                 true,

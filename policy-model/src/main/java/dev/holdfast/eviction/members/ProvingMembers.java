@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionFindings;
-import dev.holdfast.eviction.volume.WipedCopies;
+import dev.holdfast.eviction.volume.StorageDoubt;
 import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.reason.Reason;
@@ -202,9 +202,11 @@ public final class ProvingMembers {
      * Returns unknown if the members' data is on copies whose storage system proves nothing now.
      */
     EvictionAnswer doubtOfStorage() {
-        return counted.stream().flatMap(pod -> dataOf(pod).stream()).anyMatch(DataVolume::isListed)
-                ? WipedCopies.doubt(view)
-                : EvictionAnswer.ALLOWED;
+        return counted.stream()
+                .flatMap(pod -> dataOf(pod).stream())
+                .filter(DataVolume::isListed)
+                .map(data -> StorageDoubt.ofCopies(view, requireNonNull(data.volume()).driver()))
+                .reduce(EvictionAnswer.ALLOWED, EvictionAnswer::and);
     }
 
     /** Returns a sentence to end a refusal with, if Ready members do not count. */

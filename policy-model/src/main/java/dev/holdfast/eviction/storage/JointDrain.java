@@ -132,6 +132,19 @@ public final class JointDrain {
                         .toList());
     }
 
+    /**
+     * Returns the copies of snapshots and backing images that are destroyed if only these nodes go;
+     * none unless the nodes are replaced.
+     */
+    public List<ReplacedImage> replacedImages(List<String> only) {
+        Set<String> names = Set.copyOf(only);
+        return shared.replaced.stream()
+                .flatMap(disks ->
+                        only.stream()
+                                .flatMap(node -> disks.imagesOn(node, names::contains).stream()))
+                .toList();
+    }
+
     /** Whether a storage system keeps copies of volumes on nodes. */
     public boolean hasCopies() {
         return !shared.volumes.hasNoCopies();

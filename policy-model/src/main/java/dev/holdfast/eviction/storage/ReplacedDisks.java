@@ -8,8 +8,8 @@ import dev.holdfast.eviction.members.DrainedPods;
 import dev.holdfast.eviction.members.MemberDisks;
 import dev.holdfast.eviction.members.ProvingMembers;
 import dev.holdfast.eviction.storage.ReplacedCopy.Clearance;
+import dev.holdfast.eviction.volume.StorageDoubt;
 import dev.holdfast.eviction.volume.VolumeRepair;
-import dev.holdfast.eviction.volume.WipedCopies;
 import dev.holdfast.reason.FactRemedy;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.RiskRemedy;
@@ -38,6 +38,7 @@ final class ReplacedDisks {
 
     private final ClusterView view;
     private final NodeDisks disks;
+    private final ReplacedImages images;
     private final Instant now;
 
     /** The Pending members with a hostPath, by the node that has their data. */
@@ -47,6 +48,7 @@ final class ReplacedDisks {
         this.view = view;
         this.now = now;
         this.disks = new NodeDisks(view);
+        this.images = new ReplacedImages(view);
         view.forEachPod(pod ->
                 DrainedPods.awaitedNode(view, pod)
                         .filter(_ -> MemberDisks.firstRoles(view, pod).findAny().isPresent())
@@ -71,17 +73,33 @@ final class ReplacedDisks {
                 clearance(volume, replaced));
     }
 
+    /** As {@link ReplacedImages#on}. */
+    List<ReplacedImage> imagesOn(String node, Predicate<String> replaced) {
+        return images.on(node, replaced);
+    }
+
     /** Returns why a volume's copy may be destroyed, or empty if nothing says so. */
     private Optional<Clearance> clearance(VolumeState volume, Predicate<String> replaced) {
-        Optional<String> proof = hostWithAllWrites(volume, replaced);
         if (isLeftToMembers(volume, replaced)) {
             return ofMembers(view.usersOf(volume.name()), replaced);
         }
+        return stated(volume, replaced).filter(reason -> doubtOf(reason, volume).allowed());
+    }
+
+    /** Returns the reason that Kubernetes or the storage system gives, believable or not. */
+    private Optional<Clearance> stated(VolumeState volume, Predicate<String> replaced) {
         return NodeDisks.whyNoData(view, volume)
                 .<Clearance>map(fact -> fact)
-                .or(() ->
-                        proof.filter(_ -> WipedCopies.doubt(view).allowed())
-                                .map(ReplacedCopy.OtherCopy::new));
+                .or(() -> hostWithAllWrites(volume, replaced).map(ReplacedCopy.OtherCopy::new));
+    }
+
+    private EvictionAnswer doubtOf(Clearance reason, VolumeState volume) {
+        if (reason instanceof ReplacedCopy.OtherCopy) {
+            return StorageDoubt.ofCopies(view, volume.driver());
+        }
+        return reason == ReplacedCopy.NoData.NEVER_WRITTEN
+                ? StorageDoubt.ofUpdates(view, volume.driver())
+                : EvictionAnswer.ALLOWED;
     }
 
     /** Whether only members use a volume, and no copy of it stays. */
@@ -140,6 +158,7 @@ final class ReplacedDisks {
     EvictionAnswer lose(String node, Predicate<String> replaced, Consumer<PodState> emptied) {
         waiting.getOrDefault(node, List.of()).forEach(emptied);
         EvictionFindings findings = new EvictionFindings();
+        findings.add(images.lose(node, replaced));
         for (VolumeState volume : disks.on(node)) {
             losingMembers(volume, replaced).forEach(emptied);
             if (isLeftToMembers(volume, replaced)) {
@@ -152,9 +171,9 @@ final class ReplacedDisks {
             }
             if (copy.clearance().isEmpty()) {
                 findings.add(
-                        hostWithAllWrites(copy.volume(), replaced).isPresent()
-                                ? WipedCopies.doubt(view)
-                                : unaccounted(copy));
+                        stated(volume, replaced)
+                                .map(reason -> doubtOf(reason, volume))
+                                .orElseGet(() -> unaccounted(copy)));
             }
         }
         return findings.answer();

@@ -1,8 +1,6 @@
 package dev.holdfast.eviction.volume;
 
-import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.policy.WellKnown;
-import dev.holdfast.reason.Remedy;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ListedFact;
@@ -27,18 +25,16 @@ public final class WipedCopies {
     private WipedCopies() {}
 
     /**
-     * Returns unknown if the user may not read the records. Call it before allowing data to be
-     * destroyed because other copies have it.
+     * Returns the change that marks the recorded nodes as wiped, unless a person has vouched for
+     * them. The snapshots and backing images that were there then no longer count.
      */
-    public static EvictionAnswer doubt(ClusterView view) {
-        return view.listed().has(ListedFact.WipedCopiesUnread.class)
-                ? EvictionAnswer.unknown(
-                        "whether a drain has wiped the other copies of the data is unknown: you may not get the Lease %s/%s"
-                                .formatted(WellKnown.DRAIN_LEASE_NAMESPACE, WellKnown.DRAIN_LEASE),
-                        List.of(
-                                new Remedy.InWords(
-                                        "allow the verb get on that Lease (leases.coordination.k8s.io), and ask again")))
-                : EvictionAnswer.ALLOWED;
+    public static Change ofDisks(ClusterView view, List<WipedNode> all) {
+        return new Change.ListedPut(
+                all.stream()
+                        .filter(wiped -> wiped.withoutVouchedCopies(view).equals(wiped))
+                        .<ListedFact>map(
+                                wiped -> new ListedFact.WipedDisks(wiped.node(), wiped.at()))
+                        .toList());
     }
 
     /**

@@ -1,0 +1,215 @@
+package dev.holdfast.eviction.storage;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.storage.ReplacedCopy.Clearance;
+import dev.holdfast.eviction.volume.StorageDoubt;
+import dev.holdfast.reason.Remedy;
+import dev.holdfast.status.Wording;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DiskImage;
+import dev.holdfast.view.DiskImage.Source;
+import dev.holdfast.view.ListedFact;
+import dev.holdfast.view.NodeState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Accounts for the snapshots and backing images on nodes that never come back. Each needs a
+ * complete copy on a node that stays.
+ *
+ * <p>If the images of a storage system were not read, the answer has a warning. It is unknown if
+ * something suggests that there are any: a VolumeSnapshotContent, or a read that failed and may
+ * work next time. Making one looks at every volume and image.
+ */
+final class ReplacedImages {
+    private final ClusterView view;
+    private final Map<String, List<DiskImage>> byNode = new HashMap<>();
+
+    /** The storage systems that the cluster has, and whose images were not read. */
+    private final Set<Source> unread = EnumSet.noneOf(Source.class);
+
+    ReplacedImages(ClusterView view) {
+        this.view = view;
+        view.storageClasses().forEach(storageClass -> see(storageClass.provisioner()));
+        view.forEachVolume(volume -> see(volume.driver()));
+        view.listed().all(ListedFact.SnapshotContent.class).forEach(it -> unread.add(it.source()));
+        view.listed().all(ListedFact.DiskImages.class).forEach(it -> unread.remove(it.source()));
+        view.listed().all(ListedFact.DiskImagesFailed.class).forEach(it -> unread.add(it.source()));
+        view.listed()
+                .all(ListedFact.DiskImages.class)
+                .flatMap(read -> read.all().stream())
+                .sorted(Comparator.comparing(DiskImage::source).thenComparing(DiskImage::name))
+                .forEach(this::add);
+    }
+
+    private void see(String driver) {
+        Source.of(List.of(driver)).ifPresent(unread::add);
+    }
+
+    private void add(DiskImage image) {
+        image.copies().stream()
+                .map(DiskImage.Copy::node)
+                .distinct()
+                .forEach(node -> byNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(image));
+    }
+
+    /**
+     * Returns an entry for each image on a node.
+     *
+     * @param replaced tests the names of all nodes that go
+     */
+    List<ReplacedImage> on(String node, Predicate<String> replaced) {
+        return Stream.concat(
+                        imagesOn(node)
+                                .map(image ->
+                                        new ReplacedImage(
+                                                node,
+                                                image.source(),
+                                                Optional.of(image.name()),
+                                                clearance(image, replaced))),
+                        unreadOn(node)
+                                .filter(source -> whySuspected(source).isPresent())
+                                .map(source ->
+                                        new ReplacedImage(
+                                                node, source, Optional.empty(), Optional.empty())))
+                .toList();
+    }
+
+    /**
+     * Judges the destruction of the images on one more node.
+     *
+     * @param replaced tests the names of all nodes that go
+     */
+    EvictionAnswer lose(String node, Predicate<String> replaced) {
+        List<EvictionAnswer> answers = new ArrayList<>();
+        for (Source source : Source.values()) {
+            List<String> alone = new ArrayList<>();
+            imagesOn(node)
+                    .filter(image -> image.source() == source)
+                    .filter(image -> clearance(image, replaced).isEmpty())
+                    .forEach(image -> {
+                        if (nodeThatKeeps(image, replaced).isPresent()) {
+                            answers.add(StorageDoubt.ofCopies(view, source.driver()));
+                        } else {
+                            alone.add(image.name());
+                        }
+                    });
+            if (!alone.isEmpty()) {
+                answers.add(withoutOtherCopy(source, alone, node));
+            }
+        }
+        unreadOn(node).forEach(source -> answers.add(ofUnread(source, node)));
+        return answers.isEmpty() ? EvictionAnswer.ALLOWED : EvictionAnswer.ofAll(answers);
+    }
+
+    private Stream<DiskImage> imagesOn(String node) {
+        return byNode.getOrDefault(node, List.of()).stream();
+    }
+
+    private Stream<Source> unreadOn(String name) {
+        NodeState node = requireNonNull(view.node(name), name);
+        return unread.stream().filter(source -> !node.withoutCopies().contains(source.driver()));
+    }
+
+    private Optional<Clearance> clearance(DiskImage image, Predicate<String> replaced) {
+        return image.deleted()
+                ? Optional.of(ReplacedCopy.NoData.BEING_DELETED)
+                : nodeThatKeeps(image, replaced)
+                        .filter(_ -> StorageDoubt.ofCopies(view, image.source().driver()).allowed())
+                        .map(ReplacedCopy.OtherCopy::new);
+    }
+
+    private Optional<String> nodeThatKeeps(DiskImage image, Predicate<String> replaced) {
+        return image.copies().stream()
+                .filter(copy -> copy.complete() && !wasWiped(copy))
+                .map(DiskImage.Copy::node)
+                .filter(node -> !replaced.test(node) && stays(node, image.source()))
+                .min(Comparator.naturalOrder());
+    }
+
+    private boolean wasWiped(DiskImage.Copy copy) {
+        return view.listed()
+                .about(ListedFact.WipedDisks.class, copy.node())
+                .anyMatch(wiped -> copy.since() <= wiped.at());
+    }
+
+    private boolean stays(String name, Source source) {
+        @Nullable NodeState node = view.node(name);
+        return node != null
+                && node.ready()
+                && !node.isBeingRemoved()
+                && !node.storageDown().contains(source.driver());
+    }
+
+    private static EvictionAnswer withoutOtherCopy(Source source, List<String> names, String node) {
+        return EvictionAnswer.unknown(
+                "%s's %s%s %s would be lost with %s: no node that stays is known to have a complete copy"
+                        .formatted(
+                                source.product(),
+                                source.noun(),
+                                names.size() == 1 ? "" : "s",
+                                Wording.names(names),
+                                node),
+                List.of(
+                        new Remedy.InWords(
+                                switch (source) {
+                                    case LONGHORN ->
+                                            "raise spec.minNumberOfCopies of the BackingImage and wait for the new copy, or delete the BackingImage if nobody needs it";
+                                    case LINSTOR ->
+                                            "copy the snapshot to another node or restore it to a new volume, and delete it if nobody needs it any more";
+                                    case MAYASTOR ->
+                                            "Mayastor cannot move a snapshot, so copy its data if somebody needs it, and then delete the snapshot";
+                                })));
+    }
+
+    private EvictionAnswer ofUnread(Source source, String node) {
+        String images = "%s's %ss".formatted(source.product(), source.noun());
+        return whySuspected(source)
+                .map(why ->
+                        EvictionAnswer.unknown(
+                                "%s were not read, and %s may have the only copy of one: %s"
+                                        .formatted(images, node, why),
+                                List.of(new Remedy.InWords(howToRead(source)))))
+                .orElseGet(() ->
+                        EvictionAnswer.warning(
+                                List.of(
+                                        "%s were not read, so any that only replaced nodes have are lost. To check them, %s"
+                                                .formatted(images, howToRead(source)))));
+    }
+
+    /** Returns why unread images must keep the nodes, or empty if a warning is enough. */
+    private Optional<String> whySuspected(Source source) {
+        return view.listed()
+                .about(ListedFact.DiskImagesFailed.class, source.driver())
+                .map(ListedFact.DiskImagesFailed::cause)
+                .findFirst()
+                .or(() ->
+                        view.listed()
+                                .about(ListedFact.SnapshotContent.class, source.driver())
+                                .map(ListedFact.SnapshotContent::name)
+                                .min(Comparator.naturalOrder())
+                                .map("the VolumeSnapshotContent %s exists"::formatted));
+    }
+
+    private static String howToRead(Source source) {
+        return switch (source) {
+            case LONGHORN ->
+                    "run the command, or take a new dump, as a user who may list backingimages.longhorn.io and nodes.longhorn.io";
+            case LINSTOR ->
+                    "give the command or the dump --storage linstor=SERVER, with access to /v1/view/snapshots";
+            case MAYASTOR ->
+                    "give the command or the dump --storage mayastor=SERVER, with access to /v0/volumes/snapshots and /v0/pools";
+        };
+    }
+}
