@@ -44,3 +44,8 @@
   command: [drain-check, n1, --trust-new-volumes, --state, other-members-have-new-volumes.state.json]
   exit: [64]
   why: No disk is destroyed without --replace.
+- name: other-volumes-are-being-deleted
+  command: [drain-check, n1, --replace, --state, other-volumes-are-being-deleted.state.json]
+  exit: [1]
+  contains: [its volume is being deleted]
+  why: The PersistentVolumes of both other members have a deletionTimestamp.

@@ -2,12 +2,17 @@ package dev.holdfast.view;
 
 /**
  * What a PersistentVolume and its storage system say about whether the volume's data is still
- * wanted. A deletionTimestamp on the PersistentVolume says nothing: with the reclaim policy {@code
- * Retain}, the data outlives the object.
+ * wanted. A deletionTimestamp on the PersistentVolume does not give the data up: with the reclaim
+ * policy {@code Retain}, the data outlives the object.
  */
 public enum VolumeRetention {
     /** Somebody may need the data. */
     KEPT,
+    /**
+     * Somebody may need the data, but the PersistentVolume has a deletionTimestamp. So it is no
+     * copy that stays.
+     */
+    TERMINATING,
     /**
      * The PersistentVolume is Available, has no {@code claimRef}, and is of no storage system that
      * lists copies.

@@ -69,7 +69,10 @@ final class VolumeReader {
                     spec.at("persistentVolumeReclaimPolicy").text().equals("Delete")
                             ? VolumeRetention.RELEASED_FOR_DELETION
                             : VolumeRetention.KEPT;
-            default -> VolumeRetention.KEPT;
+            default ->
+                    volume.at("metadata").at("deletionTimestamp").isPresent()
+                            ? VolumeRetention.TERMINATING
+                            : VolumeRetention.KEPT;
         };
     }
 

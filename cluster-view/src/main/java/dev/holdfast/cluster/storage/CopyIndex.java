@@ -258,15 +258,17 @@ public final class CopyIndex {
             return volume.retention();
         }
         // Available says nothing here: a restored backup has data before its first claim.
+        VolumeRetention kept =
+                volume.retention() == VolumeRetention.AVAILABLE
+                        ? VolumeRetention.KEPT
+                        : volume.retention();
         if (!(trust instanceof Trust.Fresh)) {
-            return VolumeRetention.KEPT;
+            return kept;
         }
         if (!lists(key)) {
-            return facts.isEmpty() ? VolumeRetention.KEPT : VolumeRetention.NOT_IN_STORAGE;
+            return facts.isEmpty() ? kept : VolumeRetention.NOT_IN_STORAGE;
         }
-        return reading(volume, key).isBeingDeleted()
-                ? VolumeRetention.BEING_DELETED
-                : VolumeRetention.KEPT;
+        return reading(volume, key).isBeingDeleted() ? VolumeRetention.BEING_DELETED : kept;
     }
 
     private VolumeReading reading(PersistentVolume volume, String key) {

@@ -149,8 +149,11 @@ record DrainMemory(DrainCluster cluster, DrainJournal journal) {
                 && hasAllVolumes(view)) {
             store(all().stream().map(node -> node.withoutDeleted(view).updatedFrom(view)));
         }
-        List<Change> corrections = List.copyOf(WipedCopies.corrections(view, all()));
-        return corrections.isEmpty() ? state : state.supposing(corrections);
+        // Only this view has the snapshots, so only here is a node forgotten.
+        store(all().stream().filter(node -> !node.hasNoCopies() || node.hasWipedImages(view)));
+        List<Change> corrections = new ArrayList<>(WipedCopies.corrections(view, all()));
+        corrections.add(WipedCopies.ofDisks(view, all()));
+        return all().isEmpty() ? state : state.supposing(corrections);
     }
 
     private static boolean hasAllVolumes(ClusterView view) {
@@ -160,7 +163,7 @@ record DrainMemory(DrainCluster cluster, DrainJournal journal) {
     }
 
     private void store(Stream<WipedNode> nodes) throws CommandFailed {
-        List<WipedNode> next = nodes.filter(node -> !node.hasNoCopies()).toList();
+        List<WipedNode> next = nodes.toList();
         if (!all().equals(next)) {
             journal.remember(next);
         }

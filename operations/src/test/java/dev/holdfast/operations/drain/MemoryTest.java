@@ -10,6 +10,8 @@ import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
+import dev.holdfast.view.DiskImage;
+import dev.holdfast.view.ListedFact;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,6 +75,29 @@ final class MemoryTest extends Drains {
 
         assertThat(stopped(List.of("b1"), Flag.REPLACE))
                 .contains("holdfast drain has replaced that node");
+    }
+
+    @Test
+    void aSnapshotThatIsStillListedOnAWipedNodeIsNoCopy() throws CommandFailed {
+        cluster = new FakeCluster(new SmallCluster().nodes("a1", "b1", "c1"));
+        cluster.command = _ -> FakeCluster.ends(0);
+        DiskImage snapshot =
+                new DiskImage(
+                        DiskImage.Source.LINSTOR,
+                        "pvc-1/daily",
+                        false,
+                        BOTH.stream().map(node -> new DiskImage.Copy(node, true, 1)).toList());
+        cluster.state.put(
+                new Change.ListedPut(
+                        List.of(
+                                new ListedFact.DiskImages(
+                                        DiskImage.Source.LINSTOR, List.of(snapshot)))));
+
+        drain(List.of("a1"), Flag.REPLACE);
+
+        assertThat(stopped(List.of("b1"), Flag.REPLACE))
+                .contains("pvc-1/daily would be lost with b1");
+        assertThat(cluster.commands).containsExactly("a1");
     }
 
     @Test

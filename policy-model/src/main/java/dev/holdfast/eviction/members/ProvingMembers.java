@@ -267,7 +267,9 @@ public final class ProvingMembers {
                 return Optional.of("its claim is being deleted");
             }
             @Nullable VolumeState volume = data.volume();
-            if (volume != null && volume.retention() == VolumeRetention.BEING_DELETED) {
+            if (volume != null
+                    && (volume.retention() == VolumeRetention.BEING_DELETED
+                            || volume.retention() == VolumeRetention.TERMINATING)) {
                 return Optional.of("its volume is being deleted");
             }
         }

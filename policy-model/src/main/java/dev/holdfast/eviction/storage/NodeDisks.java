@@ -114,7 +114,7 @@ final class NodeDisks {
             return Optional.of(NoData.EPHEMERAL);
         }
         return switch (volume.retention()) {
-            case KEPT, NOT_IN_STORAGE -> Optional.empty();
+            case KEPT, TERMINATING, NOT_IN_STORAGE -> Optional.empty();
             case AVAILABLE -> Optional.of(NoData.AVAILABLE).filter(_ -> claim == null);
             case RELEASED_FOR_DELETION -> Optional.of(NoData.RELEASED).filter(_ -> claim == null);
             // A finalizer may keep the volume for as long as a pod uses it.

@@ -181,9 +181,9 @@ final class ReplacedDisks {
 
     /**
      * Returns unknown for each member's disk on a node whose data no other members prove. Ask this
-     * once the members may go: a refusal of their eviction says better what is missing. It leaves
-     * out witnesses, exempted pods and members that seem new, whose disks need the proof all the
-     * same.
+     * once the members may go, because a refusal of their eviction says better what is missing.
+     * That judgement leaves out witnesses and members that seem new, whose disks need the proof all
+     * the same.
      */
     EvictionAnswer ofMembersDisks(String node, Predicate<String> replaced) {
         EvictionFindings findings = new EvictionFindings();

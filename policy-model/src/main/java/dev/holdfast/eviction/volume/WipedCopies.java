@@ -31,7 +31,7 @@ public final class WipedCopies {
     public static Change ofDisks(ClusterView view, List<WipedNode> all) {
         return new Change.ListedPut(
                 all.stream()
-                        .filter(wiped -> wiped.withoutVouchedCopies(view).equals(wiped))
+                        .filter(wiped -> !wiped.isVouchedFor(view))
                         .<ListedFact>map(
                                 wiped -> new ListedFact.WipedDisks(wiped.node(), wiped.at()))
                         .toList());

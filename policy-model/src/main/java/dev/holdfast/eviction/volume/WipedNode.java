@@ -6,6 +6,7 @@ import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.StorageRemedy;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.VolumeState;
@@ -64,7 +65,7 @@ public record WipedNode(
         return back ? Phase.RETURNED : Phase.WIPING;
     }
 
-    /** Whether the record is about no copy, and can be dropped. */
+    /** Whether the record is about no copy of a volume. */
     public boolean hasNoCopies() {
         return copies.isEmpty() && doubtful.isEmpty();
     }
@@ -256,7 +257,24 @@ public record WipedNode(
                         || view.claimOf(name) != null);
     }
 
-    private boolean isVouchedFor(ClusterView view) {
+    /**
+     * Whether the record is still needed for snapshots or backing images. LINSTOR goes on listing
+     * those of a wiped disk.
+     */
+    public boolean hasWipedImages(ClusterView view) {
+        return !isVouchedFor(view)
+                && (view.listed().has(ListedFact.DiskImagesFailed.class)
+                        || view.listed()
+                                .all(ListedFact.DiskImages.class)
+                                .flatMap(read -> read.all().stream())
+                                .flatMap(image -> image.copies().stream())
+                                .anyMatch(copy ->
+                                        copy.node().equals(node)
+                                                && copy.complete()
+                                                && copy.since() <= at));
+    }
+
+    boolean isVouchedFor(ClusterView view) {
         @Nullable NodeState now = view.node(node);
         return now != null && Long.toString(at).equals(now.labels().get(WellKnown.COPIES_INTACT));
     }
