@@ -15,6 +15,7 @@ import dev.holdfast.view.StorageClassState;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copies.Listed;
 import dev.holdfast.view.VolumeState.Copy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -45,6 +46,9 @@ public record DataVolume(
         @Nullable VolumeState volume,
         NodeAffinity affinity,
         @Nullable StoredAnnotation annotation) {
+
+    /** How long a member's new volume counts as possibly incomplete. */
+    public static final Duration TIME_TO_FILL = Duration.ofDays(1);
 
     /**
      * Returns the volumes that hold a member's data: those that the role lists in {@code

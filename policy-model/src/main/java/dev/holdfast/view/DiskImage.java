@@ -64,4 +64,12 @@ public record DiskImage(Source source, String name, boolean deleted, List<Copy> 
      * @param since when the copy became complete, in seconds since the epoch; 0 when unknown
      */
     public record Copy(String node, boolean complete, long since) {}
+
+    /**
+     * Whether a copy may have been lost with a wipe of its node. Mayastor calls no wiped copy
+     * complete.
+     */
+    public boolean isFromBefore(Copy copy, long wipe) {
+        return source != Source.MAYASTOR && copy.since() <= wipe;
+    }
 }

@@ -9,12 +9,15 @@ import dev.holdfast.eviction.members.Rebuild;
 import dev.holdfast.eviction.storage.JointDrain;
 import dev.holdfast.eviction.storage.ReplacedCopy;
 import dev.holdfast.eviction.storage.StorageDrain;
+import dev.holdfast.policy.Amount;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.AcceptedRisks;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.DatabaseFacts;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.VolumeState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -161,6 +164,23 @@ final class ProvingMembersTest extends SixNodes {
                         .formatted(NOW));
 
         assertProvenBy("ns/db-1", "ns/db-2");
+    }
+
+    @Test
+    void aFailedCopyThatMayBeSalvagedKeepsWritesThatOnlyItHas() {
+        SmallCluster async =
+                cluster("replication: {factor: 2}, quorum: {read: One, write: One}")
+                        .db("db-0", "db-1@b1")
+                        .local("db-1", "b1")
+                        .replicated("db-0", Amount.Word.One, "a1")
+                        .copy("db-0", "a1", VolumeState.Copy.State.Stale);
+        assertThat(reasons(Rebuild.of(async.view(), async.pod("db-0"), NOW)))
+                .singleElement()
+                .asString()
+                .contains("the only member with the newest writes");
+
+        async.put(new Change.ListedPut(List.of(new ListedFact.WipedDisks("a1", AN_HOUR_AGO))));
+        assertThat(Rebuild.of(async.view(), async.pod("db-0"), NOW).allowed()).isTrue();
     }
 
     @Test

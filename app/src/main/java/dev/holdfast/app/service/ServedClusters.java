@@ -93,7 +93,10 @@ final class ServedClusters implements Snapshot.Source {
         ClusterListing.drainLease(client, _ -> changes.add(WipedCopies.UNREAD))
                 .map(Field::root)
                 .flatMap(DrainLease::wiped)
-                .ifPresent(wiped -> changes.addAll(WipedCopies.corrections(view, wiped)));
+                .ifPresent(wiped -> {
+                    changes.addAll(WipedCopies.corrections(view, wiped));
+                    changes.add(WipedCopies.ofDisks(view, wiped));
+                });
         return changes;
     }
 

@@ -149,8 +149,9 @@ record DrainMemory(DrainCluster cluster, DrainJournal journal) {
                 && hasAllVolumes(view)) {
             store(all().stream().map(node -> node.withoutDeleted(view).updatedFrom(view)));
         }
-        // Only this view has the snapshots, so only here is a node forgotten.
-        store(all().stream().filter(node -> !node.hasNoCopies() || node.hasWipedImages(view)));
+        // Only these questions know the snapshots and the members, so only here is a node
+        // forgotten.
+        store(all().stream().filter(node -> WipedCopies.isNeeded(node, state.databases().view())));
         List<Change> corrections = new ArrayList<>(WipedCopies.corrections(view, all()));
         corrections.add(WipedCopies.ofDisks(view, all()));
         return all().isEmpty() ? state : state.supposing(corrections);

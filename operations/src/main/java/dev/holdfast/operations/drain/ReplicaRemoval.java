@@ -2,17 +2,15 @@ package dev.holdfast.operations.drain;
 
 import dev.holdfast.dryrun.drain.ReplacedCopies;
 import dev.holdfast.eviction.storage.ReplacedCopy;
-import dev.holdfast.eviction.storage.ReplacedCopy.Clearance;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.kube.Permission;
 import dev.holdfast.operations.drain.DrainProgress.Event;
 import dev.holdfast.operations.drain.LonghornApi.Host;
 import dev.holdfast.operations.drain.LonghornApi.Replica;
 import dev.holdfast.reason.Kubectl;
+import dev.holdfast.view.VolumeState.Copies.Listed;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,11 +37,6 @@ final class ReplicaRemoval {
 
     /** False without {@code --replace}, without Longhorn, and without the permissions. */
     private boolean removes;
-
-    /**
-     * The uids of Replicas without data to keep, which Longhorn refuses to delete as the last ones.
-     */
-    private final Set<String> refused = new HashSet<>();
 
     ReplicaRemoval(DrainContext context) {
         this.context = context;
@@ -94,65 +87,70 @@ final class ReplicaRemoval {
         if (!removes || nodes.isEmpty()) {
             return obstacles;
         }
-        Map<List<String>, Clearance> cleared = new HashMap<>();
-        copies.all()
-                .forEach(copy ->
-                        copy.clearance()
-                                .ifPresent(why ->
-                                        cleared.put(
-                                                List.of(copy.node(), copy.volume().name()), why)));
-        List<Replica> due = new ArrayList<>();
-        Set<String> volumes =
-                copies.all().stream().map(copy -> copy.volume().name()).collect(Collectors.toSet());
-        for (Replica replica : longhorn.replicas(Set.copyOf(nodes), volumes)) {
-            Optional<Clearance> why = clearance(replica, cleared);
-            if (replica.deleting()) {
-                // No manager runs on a dead node to finish the deletion.
-                if (isReady(replica.node())) {
-                    obstacles.putIfAbsent(
-                            replica.node(), "Longhorn is deleting Replica " + replica.name());
-                }
-            } else if (why.isEmpty()) {
-                obstacles.put(
-                        replica.node(),
-                        "Replica %s is new, and was not judged yet".formatted(replica.name()));
-            } else if (!isLast(why.get()) && !refused.contains(replica.uid())) {
-                due.add(replica);
-            }
-        }
+        List<Replica> due = due(nodes, copies, obstacles);
         List<Optional<String>> answers = ParallelRequests.each(due, longhorn::delete);
         Set<String> deletedOn = new TreeSet<>();
         for (int i = 0; i < due.size(); i++) {
             Replica replica = due.get(i);
-            Optional<String> refusal = answers.get(i);
-            obstacles.putIfAbsent(replica.node(), "Longhorn is deleting Replica " + replica.name());
-            if (refusal.isEmpty()) {
-                deletedOn.add(replica.node());
-            } else if (clearance(replica, cleared).orElseThrow() instanceof ReplacedCopy.NoData) {
-                refused.add(replica.uid());
-            } else {
-                obstacles.put(
-                        replica.node(),
-                        "Replica %s cannot be deleted: %s"
-                                .formatted(replica.name(), refusal.get()));
-            }
+            answers.get(i)
+                    .ifPresentOrElse(
+                            why ->
+                                    obstacles.put(
+                                            replica.node(),
+                                            "Replica %s cannot be deleted: %s"
+                                                    .formatted(replica.name(), why)),
+                            () -> deletedOn.add(replica.node()));
         }
         context.progress()
                 .about(Event.note, List.copyOf(deletedOn), "Deleting Longhorn's Replicas on %s");
         return obstacles;
     }
 
-    private static Optional<Clearance> clearance(
-            Replica replica, Map<List<String>, Clearance> cleared) {
-        return replica.volume().map(volume -> cleared.get(List.of(replica.node(), volume)));
+    /**
+     * Returns the Replicas to delete now. That is one for each volume, so that the next round sees
+     * which is the last.
+     *
+     * @param obstacles gets the nodes that still have a Replica which must go
+     */
+    private List<Replica> due(
+            List<String> nodes, ReplacedCopies copies, Map<String, String> obstacles)
+            throws CommandFailed {
+        Map<List<String>, ReplacedCopy> cleared = new HashMap<>();
+        copies.all().stream()
+                .filter(copy -> copy.clearance().isPresent())
+                .forEach(copy -> cleared.put(List.of(copy.node(), copy.volume().name()), copy));
+        Set<String> volumes =
+                copies.all().stream().map(copy -> copy.volume().name()).collect(Collectors.toSet());
+        Map<String, Replica> due = new TreeMap<>();
+        for (Replica replica : longhorn.replicas(Set.copyOf(nodes), volumes)) {
+            Optional<ReplacedCopy> copy =
+                    replica.volume().map(volume -> cleared.get(List.of(replica.node(), volume)));
+            String going = "Longhorn is deleting Replica " + replica.name();
+            if (replica.deleting()) {
+                // No manager runs on a dead node to finish the deletion.
+                if (isReady(replica.node())) {
+                    obstacles.putIfAbsent(replica.node(), going);
+                }
+            } else if (copy.isEmpty()) {
+                obstacles.put(
+                        replica.node(),
+                        "Replica %s is new, and was not judged yet".formatted(replica.name()));
+            } else if (!isLast(copy.get())) {
+                obstacles.putIfAbsent(replica.node(), going);
+                due.putIfAbsent(copy.get().volume().name(), replica);
+            }
+        }
+        return List.copyOf(due.values());
     }
 
     /**
-     * Longhorn refuses to delete a volume's last Replica. It is wiped with the node, as a local
+     * Longhorn refuses to delete the last Replica with data. It is wiped with the node, as a local
      * volume is.
      */
-    private static boolean isLast(Clearance why) {
-        return why instanceof ReplacedCopy.OtherMembers || why instanceof ReplacedCopy.LossAccepted;
+    private static boolean isLast(ReplacedCopy copy) {
+        return !copy.volume().isUnused()
+                && !(copy.volume().copies() instanceof Listed listed
+                        && listed.serving().anyMatch(host -> !host.equals(copy.node())));
     }
 
     private boolean isReady(String node) {

@@ -151,8 +151,9 @@ final class MemoryTest extends Drains {
         cluster.state
                 .change("db-0", pod -> pod.ready = true)
                 .change("db-1", pod -> pod.ready = true);
-        drain(List.of("b1"), Flag.REPLACE);
-        assertThat(cluster.wiped).contains(List.of());
+        drain(List.of("b1"), Flag.REPLACE, Flag.TRUST_NEW_VOLUMES);
+
+        assertThat(cluster.wiped.orElseThrow()).allMatch(WipedNode::hasNoCopies);
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.operations.drain.DrainOptions.Flag;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +46,21 @@ final class NewVolumesTest extends Drains {
         drain(NODES, Flag.REPLACE, Flag.TRUST_NEW_VOLUMES);
 
         assertThat(cluster.commands).isEqualTo(NODES);
+    }
+
+    @Test
+    void aDiskThatIsWipedUnderItsOldClaimIsNewForADay() throws CommandFailed {
+        cluster.command = _ -> FakeCluster.ends(0);
+
+        assertThat(stopped(NODES, Flag.REPLACE)).contains("ns/db-2 may have the last full copy");
+        assertThat(cluster.commands).containsExactly("a1", "b1");
+
+        drain(NODES, Flag.REPLACE, Flag.TRUST_NEW_VOLUMES);
+        assertThat(cluster.commands).isEqualTo(NODES);
+
+        cluster.pause(Duration.ofDays(1));
+        drain(List.of("a2"));
+        assertThat(cluster.wiped).contains(List.of());
     }
 
     @Test

@@ -244,6 +244,21 @@ final class ReplicaRemovalTest extends Drains {
     }
 
     @Test
+    void ofTwoReplicasThatTheUserGivesUpOnlyTheLastIsWiped() throws CommandFailed {
+        List<String> both = List.of("a1", "b1");
+        model.set(LonghornModel.DrainPolicy.ALWAYS_ALLOW);
+        longhorn.volume("v1", both);
+        longhorn.use("v1", "a1");
+        longhorn.settle();
+        model.close("c1");
+        lossOf = Set.of(AcceptedPauses.nameForLoss(cluster.state.pod("v1")));
+
+        drain(both, Flag.REPLACE, Flag.SKIP_RECOVERY);
+
+        assertThat(atCommand).containsExactlyInAnyOrder(List.of(), List.of("v1"));
+    }
+
+    @Test
     void aCommandThatWasInterruptedAfterItsWipeIsNamed() {
         threeReplicas();
         cluster.command =

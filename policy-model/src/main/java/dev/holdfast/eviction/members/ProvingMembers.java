@@ -16,11 +16,11 @@ import dev.holdfast.replica.GroupBounds;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.VolumeRetention;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copies.Listed;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -48,8 +48,6 @@ import org.jspecify.annotations.Nullable;
  * for them.
  */
 public final class ProvingMembers {
-    /** How long a volume counts as possibly incomplete. */
-    private static final Duration NEW = Duration.ofDays(1);
 
     private final GroupState state;
     private final ClusterView view;
@@ -281,15 +279,30 @@ public final class ProvingMembers {
                 || MemberDisks.lieOn(view, state.context().firstRole(pod), pod, nodes);
     }
 
-    /** A volume is as old as its claim, and data without a claim is as old as its pod. */
+    /**
+     * A volume is as old as its claim, and data without a claim is as old as its pod. So is a local
+     * volume that a drain has wiped under its old claim.
+     */
     private boolean isNew(PodState pod) {
-        long created =
+        long since = view.time().minus(DataVolume.TIME_TO_FILL).getEpochSecond();
+        long claimed =
                 dataOf(pod).stream()
                         .flatMap(data -> Stream.ofNullable(data.claim()))
                         .mapToLong(ClaimState::created)
                         .max()
                         .orElse(pod.created());
-        return created > view.time().minus(NEW).getEpochSecond()
+        boolean wiped =
+                pod.node().stream()
+                        .flatMap(node -> view.listed().about(ListedFact.WipedDisks.class, node))
+                        .anyMatch(disks ->
+                                disks.at() > since
+                                        && MemberDisks.lieOn(
+                                                view,
+                                                state.context().firstRole(pod),
+                                                pod,
+                                                disks.node()::equals));
+        long created = wiped ? Math.max(claimed, pod.created()) : claimed;
+        return (wiped || created > since)
                 && created > view.facts(pod.namespace()).accepted().checkedUntil()
                 && !isReportedCurrent(pod);
     }

@@ -11,8 +11,10 @@ import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.GroupBounds;
 import dev.holdfast.replica.ReportedGroup;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.ReportState;
+import dev.holdfast.view.VolumeState.Copies.Listed;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -129,7 +131,22 @@ public final class Rebuild {
         List<DataVolume> data = DataVolume.of(view, state.context().firstRole(pod), pod);
         return !data.isEmpty()
                 && data.stream()
-                        .allMatch(each -> each.hasLostItsNode(view) || each.hasNoCopyLeft(view));
+                        .allMatch(each ->
+                                each.hasLostItsNode(view)
+                                        || (each.hasNoCopyLeft(view) && !maySalvage(view, each)));
+    }
+
+    /** A failed copy keeps its data, unless its node is gone or a drain has wiped it. */
+    private static boolean maySalvage(ClusterView view, DataVolume data) {
+        return data.copies() instanceof Listed listed
+                && listed.withData()
+                        .anyMatch(host ->
+                                view.node(host) != null
+                                        && !Listed.isBeingRemoved(view, host)
+                                        && view.listed()
+                                                .about(ListedFact.WipedDisks.class, host)
+                                                .findAny()
+                                                .isEmpty());
     }
 
     /**

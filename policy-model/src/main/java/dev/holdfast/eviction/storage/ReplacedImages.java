@@ -132,16 +132,16 @@ final class ReplacedImages {
 
     private Optional<String> nodeThatKeeps(DiskImage image, Predicate<String> replaced) {
         return image.copies().stream()
-                .filter(copy -> copy.complete() && !wasWiped(copy))
+                .filter(copy -> copy.complete() && !wasWiped(image, copy))
                 .map(DiskImage.Copy::node)
                 .filter(node -> !replaced.test(node) && stays(node, image.source()))
                 .min(Comparator.naturalOrder());
     }
 
-    private boolean wasWiped(DiskImage.Copy copy) {
+    private boolean wasWiped(DiskImage image, DiskImage.Copy copy) {
         return view.listed()
                 .about(ListedFact.WipedDisks.class, copy.node())
-                .anyMatch(wiped -> copy.since() <= wiped.at());
+                .anyMatch(wiped -> image.isFromBefore(copy, wiped.at()));
     }
 
     private boolean stays(String name, Source source) {

@@ -1,8 +1,10 @@
 package dev.holdfast.eviction.volume;
 
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DiskImage;
 import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.VolumeState;
@@ -23,6 +25,53 @@ public final class WipedCopies {
             new Change.ListedPut(List.of(new ListedFact.WipedCopiesUnread()));
 
     private WipedCopies() {}
+
+    /**
+     * Whether a drain must go on remembering a wiped node. Besides its copies, that is for
+     * snapshots that are still listed there, and for members that are filling an empty disk under
+     * an old claim.
+     */
+    public static boolean isNeeded(WipedNode wiped, ClusterView view) {
+        return !wiped.hasNoCopies()
+                || (!wiped.isVouchedFor(view)
+                        && (!wiped.back()
+                                || mayListOldImages(wiped, view)
+                                || isBeingFilled(wiped, view)));
+    }
+
+    private static boolean mayListOldImages(WipedNode wiped, ClusterView view) {
+        String linstor = DiskImage.Source.LINSTOR.driver();
+        boolean unread =
+                view.listed().has(ListedFact.DiskImagesFailed.class)
+                        || (view.storageClasses().stream()
+                                        .anyMatch(its -> its.provisioner().equals(linstor))
+                                && view.listed()
+                                        .about(ListedFact.DiskImages.class, linstor)
+                                        .findAny()
+                                        .isEmpty());
+        return unread
+                || view.listed()
+                        .all(ListedFact.DiskImages.class)
+                        .flatMap(read -> read.all().stream())
+                        .anyMatch(image ->
+                                image.copies().stream()
+                                        .anyMatch(copy ->
+                                                copy.node().equals(wiped.node())
+                                                        && image.isFromBefore(copy, wiped.at())));
+    }
+
+    private static boolean isBeingFilled(WipedNode wiped, ClusterView view) {
+        return wiped.at() > view.time().minus(DataVolume.TIME_TO_FILL).getEpochSecond()
+                && view.podsOn(wiped.node()).stream()
+                        .filter(pod -> !view.policiesOf(pod).isEmpty())
+                        .flatMap(pod -> DataVolume.allOf(view, pod).stream())
+                        .anyMatch(data ->
+                                data.claim() != null
+                                        && data.claim().created() <= wiped.at()
+                                        && data.volume() != null
+                                        && DataVolume.liesOnlyOn(
+                                                view, data.volume(), wiped.node()::equals));
+    }
 
     /**
      * Returns the change that marks the recorded nodes as wiped, unless a person has vouched for

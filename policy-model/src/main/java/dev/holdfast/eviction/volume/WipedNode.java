@@ -6,7 +6,6 @@ import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.StorageRemedy;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.VolumeState;
@@ -255,23 +254,6 @@ public record WipedNode(
                 && (volume.copies() instanceof Listed
                         || volume.isUnlisted()
                         || view.claimOf(name) != null);
-    }
-
-    /**
-     * Whether the record is still needed for snapshots or backing images. LINSTOR goes on listing
-     * those of a wiped disk.
-     */
-    public boolean hasWipedImages(ClusterView view) {
-        return !isVouchedFor(view)
-                && (view.listed().has(ListedFact.DiskImagesFailed.class)
-                        || view.listed()
-                                .all(ListedFact.DiskImages.class)
-                                .flatMap(read -> read.all().stream())
-                                .flatMap(image -> image.copies().stream())
-                                .anyMatch(copy ->
-                                        copy.node().equals(node)
-                                                && copy.complete()
-                                                && copy.since() <= at));
     }
 
     boolean isVouchedFor(ClusterView view) {

@@ -16,8 +16,6 @@ import java.util.stream.LongStream;
 
 /** What Holdfast takes on trust when a member's data is deleted, and a person has to check. */
 public record MoveCautions(ClusterView view, PodState pod, Instant now) {
-    /** A database may take so long to fill a member. */
-    private static final Duration TO_FILL = Duration.ofDays(1);
 
     /** Claims that are made within this time of the first began empty together. */
     private static final Duration TOGETHER = Duration.ofMinutes(1);
@@ -69,7 +67,10 @@ public record MoveCautions(ClusterView view, PodState pod, Instant now) {
                         .flatMapToLong(member -> made(role.role(), member))
                         .min()
                         .orElse(0);
-        long since = Math.max(first + TOGETHER.toSeconds(), now.minus(TO_FILL).getEpochSecond());
+        long since =
+                Math.max(
+                        first + TOGETHER.toSeconds(),
+                        now.minus(DataVolume.TIME_TO_FILL).getEpochSecond());
         return role.all().values().stream()
                 .filter(other ->
                         !other.name().equals(pod.name())
