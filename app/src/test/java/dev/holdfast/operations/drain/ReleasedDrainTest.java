@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.app.Release;
 import dev.holdfast.cluster.object.DrainLease;
 import dev.holdfast.cluster.object.Field;
+import dev.holdfast.eviction.volume.DoubtfulCopy;
+import dev.holdfast.eviction.volume.WipedNode;
 import dev.holdfast.policy.WellKnown;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
@@ -64,6 +67,20 @@ final class ReleasedDrainTest {
                     assertThat(read).isNotEmpty();
                     assertThat(unzipped(DrainLease.encode(read))).isEqualTo(unzipped(stored));
                 });
+    }
+
+    @Test
+    void theDoubtfulCopiesOfAReleaseAreRead() {
+        assertThat(Release.stored("drain.yaml"))
+                .map(stored -> DrainLease.wiped(Field.root(JSON.treeToValue(stored, Map.class))))
+                .flatMap(wiped -> wiped.orElse(List.of()))
+                .flatMap(WipedNode::doubtful)
+                .contains(
+                        new DoubtfulCopy(
+                                "pvc-33ed6523-7c6b-4409-a593-f77207d95cdc",
+                                "a-1",
+                                -1512549997,
+                                1798950019));
     }
 
     private static JsonNode unzipped(String text) throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.app.Manifests;
 import dev.holdfast.app.Release;
 import dev.holdfast.certs.StoredAuthority;
+import dev.holdfast.controller.certificate.ExtenderSecret;
 import dev.holdfast.controller.certificate.SecretStore;
 import dev.holdfast.controller.ledger.PlacementLedger;
 import dev.holdfast.e2e.fixture.Helm;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -110,7 +112,7 @@ class StabilityKT {
         for (JsonNode object : objects(namespace, OURS + ",secrets")) {
             switch (object.path("kind").asString()) {
                 case "PlacementLedger" -> opensLedger(namespace, object);
-                case "Secret" -> opensAuthority(namespace, object);
+                case "Secret" -> opensSecret(namespace, name(object));
                 default -> opensPolicy(object);
             }
         }
@@ -131,10 +133,26 @@ class StabilityKT {
                 .containsExactlyInAnyOrderElementsOf(stored.path("claims"));
     }
 
-    private void opensAuthority(String namespace, JsonNode secret) {
-        Map<String, String> data =
-                new SecretStore(cluster.client(), namespace, name(secret)).read().data();
+    private void opensSecret(String namespace, String name) {
+        SecretStore store = new SecretStore(cluster.client(), namespace, name);
+        if (name.equals(ExtenderSecret.NAME)) {
+            opensExtenderCertificates(store);
+        } else {
+            opensAuthority(store.read().data());
+        }
+    }
 
+    /** Other certificates would lock the cluster's kube-scheduler out. */
+    private static void opensExtenderCertificates(SecretStore store) {
+        ExtenderSecret secret = new ExtenderSecret(store, InstantSource.system());
+        secret.refresh();
+
+        assertThat(secret.problem()).isEmpty();
+        assertThat(secret.certificates().orElseThrow().data())
+                .containsAllEntriesOf(store.read().data());
+    }
+
+    private static void opensAuthority(Map<String, String> data) {
         assertThat(StoredAuthority.of(data))
                 .isInstanceOfSatisfying(
                         StoredAuthority.Sound.class,
