@@ -19,6 +19,10 @@ final class Harm extends AssertionError {
         SAFE_DRAIN,
         /** A node that may be replaced has no last write that exists nowhere else. */
         KEEPS_LAST_WRITE,
+        /** Nodes with local disks may be replaced only if a disk that stays has the last write. */
+        REPLACE_KEEPS_DATA,
+        /** A move deletes a member's local disk only if a disk that stays has the last write. */
+        MOVE_KEEPS_DATA,
         /** An enforced member gets no node without the driver of its volume. */
         HAS_DRIVER,
         /** A member that requires it gets a node whose disk has the last write. */

@@ -26,6 +26,7 @@ import dev.holdfast.move.check.MoveDecision;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.status.Survival;
 import dev.holdfast.view.Change;
+import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
@@ -40,6 +41,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Does the steps of a story to a world, as people and failures would. */
 final class Life {
@@ -74,13 +76,32 @@ final class Life {
 
         /** Only for a database that has {@link Troubles}. */
         TROUBLE,
-        /** This one and the rest are only for replicated disks. */
+        /** This one and the next three are only for replicated disks. */
         KILL_COPIES,
         LOSE_DISK,
         /** Longhorn is asked to move all copies from a node. */
         MOVE_COPIES,
         /** Rebuilds begin, or end. */
-        REBUILD
+        REBUILD,
+
+        /** This one and the rest are only for endangered disks. Volumes are no longer new. */
+        WAIT_A_DAY,
+        /** Some members get new pods, which do not turn Ready until all is healed. */
+        HANG,
+        /** The nodes of some members die. */
+        LOSE_NODES,
+        /** The lost nodes get the taint out-of-service, which deletes their pods. */
+        DECLARE_DEAD,
+        /** The nodes of some members are being deleted. They are gone when all is healed. */
+        DELETE_NODES,
+        /** The claims of some members are being deleted. Each goes with its pod. */
+        DELETE_CLAIMS,
+        /** Some members lose their claims and pods, and start on new volumes. */
+        EMPTY,
+        /** Each StatefulSet runs with one pod for a while. The others return, and hang. */
+        SHRINK_AND_GROW,
+        /** The database is deleted with its claims, and installed again on its retained disks. */
+        REINSTALL
     }
 
     /** Its number picks the node, the size and so on, so that it fits into any story. */
@@ -88,6 +109,7 @@ final class Life {
 
     private final World world;
     private final Promises promises;
+    private final LastWrites lastWrites;
     private final List<Database.Part> parts;
 
     /** The sizes of the StatefulSets while they are stopped. */
@@ -99,6 +121,7 @@ final class Life {
     Life(World.Setting setting) {
         this.world = new World(setting);
         this.promises = new Promises(world);
+        this.lastWrites = new LastWrites(world);
         this.parts = setting.database().parts();
     }
 
@@ -116,10 +139,20 @@ final class Life {
             world.create(part, pick(part.sizes(), random.nextInt(1000)));
             log.add("create " + part.name() + " with " + world.set(part.name()).replicas());
         }
+        settleAndCheck(Optional.of(new Laws(world, random)));
+    }
+
+    private void settleAndCheck(Optional<Laws> laws) throws IOException, Unanswerable {
         world.settle();
         world.findFacts();
+        if (world.setting.disks() == World.Disks.ENDANGERED) {
+            lastWrites.writeAndCheck();
+            return;
+        }
         promises.afterStep();
-        new Laws(world, random).check();
+        if (laws.isPresent()) {
+            laws.get().check();
+        }
     }
 
     void take(Step step) throws IOException, Unanswerable {
@@ -158,13 +191,12 @@ final class Life {
             case FILL_ZONE -> nodes.forEach(world::fill);
             case DRAIN, DRAIN_ZONE -> drain(nodes);
             case LOSE, LOSE_ZONE -> nodes.forEach(this::lose);
-            case FENCE ->
-                    world.nodes().stream()
-                            .filter(it -> !it.ready())
-                            .forEach(it -> world.podsOn(it).forEach(world::delete));
+            case FENCE -> fence();
             case REPLACE -> replace(node);
             case HEAL -> world.heal(node.name());
             case HEAL_ALL -> {
+                world.nodes().stream().filter(NodeState::terminating).forEach(this::replace);
+                world.hanging.clear();
                 world.nodes().forEach(it -> world.heal(it.name()));
                 world.troubles.end();
                 if (world.storage.isPresent()) {
@@ -188,13 +220,34 @@ final class Life {
             case START -> start();
             case DELETE -> delete(step.number);
             case FOLLOW_ADVICE -> followAdvice(step.number);
+            case WAIT_A_DAY -> world.pass(25 * 60 * 60);
+            case HANG -> some(step.number).forEach(this::hang);
+            case LOSE_NODES -> nodesOf(some(step.number)).forEach(this::lose);
+            case DECLARE_DEAD -> {
+                lostNodes().forEach(world::declareOutOfService);
+                fence();
+            }
+            case DELETE_NODES -> nodesOf(some(step.number)).forEach(world::beginToDelete);
+            case DELETE_CLAIMS -> some(step.number).forEach(this::deleteClaim);
+            case EMPTY -> some(step.number).forEach(this::empty);
+            case SHRINK_AND_GROW -> shrinkAndGrow();
+            case REINSTALL -> reinstall(step.number);
         }
-        world.settle();
-        world.findFacts();
-        promises.afterStep();
-        if (step.number % 6 == 1) {
-            new Laws(world, new Random(step.number)).check();
-        }
+        settleAndCheck(
+                Optional.of(new Laws(world, new Random(step.number)))
+                        .filter(_ -> step.number % 6 == 1));
+    }
+
+    /** The bits of a step's number pick the pods. */
+    private List<PodState> some(int number) {
+        List<PodState> pods = world.pods();
+        List<PodState> some =
+                IntStream.range(0, pods.size())
+                        .filter(i -> ((number >> i) & 1) == 1)
+                        .mapToObj(pods::get)
+                        .toList();
+        log.add("  " + some.stream().map(PodState::name).toList());
+        return some;
     }
 
     // --- nodes
@@ -318,6 +371,19 @@ final class Life {
         }
     }
 
+    private List<NodeState> lostNodes() {
+        return world.nodes().stream().filter(node -> !node.ready()).toList();
+    }
+
+    private void fence() {
+        lostNodes().forEach(node -> world.podsOn(node).forEach(world::delete));
+    }
+
+    private List<NodeState> nodesOf(List<PodState> pods) {
+        Set<String> names = PodState.nodesOf(pods);
+        return world.nodes().stream().filter(node -> names.contains(node.name())).toList();
+    }
+
     private void replace(NodeState node) {
         world.podsOn(node).forEach(world::delete);
         world.put(new Change.NodeGone(node.name()));
@@ -417,6 +483,49 @@ final class Life {
                 POLICY_GOES,
                 "the policy outlives its database");
         create(number);
+    }
+
+    private void hang(PodState pod) {
+        world.hanging.add(pod.name());
+        world.delete(pod);
+    }
+
+    private void deleteClaim(PodState pod) {
+        world.beginToDelete(world.scheduler.claim(pod));
+    }
+
+    private void empty(PodState pod) {
+        deleteClaim(pod);
+        world.delete(pod);
+    }
+
+    private void shrinkAndGrow() throws IOException {
+        if (!world.pods().stream().allMatch(PodState::ready)) {
+            return;
+        }
+        for (Database.Part part : parts) {
+            StatefulSetState set = world.set(part.name());
+            StatefulSetState small = set.withReplicas(Math.min(1, set.replicas()));
+            List<PodState> away = world.pods().stream().filter(small::scalesAway).toList();
+            world.put(new Change.StatefulSetPut(small));
+            world.settle();
+            away.forEach(lastWrites::miss);
+            away.forEach(pod -> world.hanging.add(pod.name()));
+            world.put(new Change.StatefulSetPut(set));
+        }
+    }
+
+    /** New claims name the old volumes. Half of the time the new pods hang. */
+    private void reinstall(int number) throws IOException {
+        List<StatefulSetState> sets = parts.stream().map(part -> world.set(part.name())).toList();
+        sets.forEach(set -> world.put(new Change.StatefulSetGone(NAMESPACE, set.name())));
+        world.pods().forEach(number % 2 == 0 ? this::hang : world::delete);
+        log.add(number % 2 == 0 ? "  and hangs" : "  and starts");
+        List<ClaimState> claims = List.copyOf(world.view().claims(NAMESPACE));
+        claims.forEach(claim -> world.put(new Change.ClaimGone(NAMESPACE, claim.name())));
+        world.settle();
+        claims.forEach(world::createClaim);
+        sets.forEach(set -> world.put(new Change.StatefulSetPut(set)));
     }
 
     // --- advice

@@ -28,7 +28,7 @@ record Scheduler(World world) {
     private static final String ZONE = "topology.kubernetes.io/zone";
     private static final String HOST = "kubernetes.io/hostname";
 
-    private ClaimState claim(PodState pod) {
+    ClaimState claim(PodState pod) {
         return requireNonNull(world.view().claim(NAMESPACE, pod.claims().getFirst().claim()));
     }
 
@@ -106,7 +106,7 @@ record Scheduler(World world) {
                                 case REPLICATED, BESIDE_REPLICATED ->
                                         throw new IllegalStateException("Longhorn makes these");
                                 case ZONAL -> tiedTo(name, ZONE, node);
-                                case LOCAL -> tiedTo(name, HOST, node);
+                                case LOCAL, ENDANGERED -> tiedTo(name, HOST, node);
                                 case NETWORK ->
                                         new VolumeState(
                                                 name,

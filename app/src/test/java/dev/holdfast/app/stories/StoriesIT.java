@@ -2,7 +2,6 @@ package dev.holdfast.app.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -13,6 +12,6 @@ final class StoriesIT {
     void noStoryDoesHarm() {
         long stories = Long.getLong("holdfast.stories", 100_000);
 
-        assertThat(Story.failures(LongStream.range(-stories / 2, stories / 2))).isEmpty();
+        assertThat(Story.failures(Story.seeds(stories))).isEmpty();
     }
 }

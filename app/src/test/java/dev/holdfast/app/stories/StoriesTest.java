@@ -43,6 +43,15 @@ final class StoriesTest {
         -1025, -1962, -1668
     };
 
+    /**
+     * A database that is installed again on its disks and does not start. A fenced node whose
+     * member wrote alone. Other members whose nodes are being deleted, or whose claims are. Last,
+     * other members that are Ready on new volumes.
+     */
+    private static final long[] LAST_DISKS = {
+        1_000_001, 1_056_273, 1_031_458, 1_000_037, 1_028_202
+    };
+
     @Test
     void noStoryDoesHarm() {
         // The seeds take the databases in turn, and in a whole run each gets at least one story.
@@ -52,12 +61,9 @@ final class StoriesTest {
                         Effort.of(0, databases),
                         Long.getLong("holdfast.stories", Effort.of(10, 4 * databases)));
 
-        assertThat(
-                        Story.failures(
-                                LongStream.concat(
-                                        LongStream.range(-stories / 2, (stories + 1) / 2),
-                                        LongStream.of(RARE))))
-                .isEmpty();
+        LongStream pinned = LongStream.concat(LongStream.of(RARE), LongStream.of(LAST_DISKS));
+
+        assertThat(Story.failures(LongStream.concat(Story.seeds(stories), pinned))).isEmpty();
     }
 
     @Test

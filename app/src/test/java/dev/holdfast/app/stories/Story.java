@@ -22,6 +22,9 @@ import java.util.stream.Stream;
  * @param size the seed by which the database gets one of its sizes
  */
 record Story(World.Setting setting, List<Step> before, int size, List<Step> steps) {
+    /** The first seed of the stories that destroy local disks. */
+    static final long ENDANGERED = 1_000_000;
+
     private static final int MOST_TOLD = 5;
 
     /** These tell more than the others, so they come more often. */
@@ -49,6 +52,19 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
                     Kind.DRAIN,
                     Kind.STOP);
 
+    private static final List<Kind> OF_ENDANGERED =
+            Stream.concat(
+                            EnumSet.range(Kind.WAIT_A_DAY, Kind.REINSTALL).stream(),
+                            Stream.of(
+                                    Kind.WAIT_A_DAY,
+                                    Kind.HANG,
+                                    Kind.LOSE_NODES,
+                                    Kind.HEAL_ALL,
+                                    Kind.HEAL_ALL,
+                                    Kind.FENCE,
+                                    Kind.REPLACE))
+                    .toList();
+
     private static final List<World.Disks> PLAIN =
             List.of(World.Disks.ZONAL, World.Disks.LOCAL, World.Disks.NETWORK);
 
@@ -59,8 +75,16 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
                     List.of("a1", "a2", "b1", "b2", "c1", "c2"),
                     List.of("a1", "a2", "a3", "b1", "b2", "b3", "c1", "c2", "c3"));
 
+    /** The seeds of so many stories, and of a twentieth as many that destroy local disks. */
+    static LongStream seeds(long stories) {
+        return LongStream.concat(
+                LongStream.range(-stories / 2, (stories + 1) / 2),
+                LongStream.range(ENDANGERED, ENDANGERED + stories / 20));
+    }
+
     /**
-     * Seeds that follow each other go through all databases. Negative ones have replicated disks.
+     * Seeds that follow each other go through all databases. Negative ones have replicated disks,
+     * and those from {@link #ENDANGERED} destroy local disks.
      */
     static Story of(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
@@ -97,6 +121,9 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
                             .subList(0, 1 + random.nextInt(2)));
         }
         Story story = new Story(setting, before, size, all);
+        if (seed >= ENDANGERED) {
+            return story.endangered(random);
+        }
         return seed < 0 ? story.replicated(random) : story;
     }
 
@@ -147,6 +174,27 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
                 all);
     }
 
+    private Story endangered(SplittableRandom random) {
+        List<Step> all = new ArrayList<>(List.of(new Step(Kind.WAIT_A_DAY, 0)));
+        // Most steps hit either the same members or all others, so that one side keeps the data.
+        int side = random.nextInt(1024);
+        for (int i = 0; i < 10; i++) {
+            int number = List.of(side, 1023 - side, random.nextInt(1024)).get(random.nextInt(3));
+            all.add(new Step(OF_ENDANGERED.get(random.nextInt(OF_ENDANGERED.size())), number));
+        }
+        return new Story(
+                new World.Setting(
+                        setting.database(),
+                        World.Disks.ENDANGERED,
+                        0,
+                        setting.ordered(),
+                        setting.nodes(),
+                        setting.seed()),
+                List.of(),
+                size,
+                all);
+    }
+
     /** What went wrong, and all that happened before. */
     private record Failure(Object kind, String text) {}
 
@@ -190,7 +238,9 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
             }
             life.take(new Step(Kind.START, 0));
             life.take(new Step(Kind.HEAL_ALL, 0));
-            life.emptyFullestNode();
+            if (setting.disks() != World.Disks.ENDANGERED) {
+                life.emptyFullestNode();
+            }
             reached.addAll(life.world().reached);
             return Optional.empty();
         } catch (Harm | IOException | Unanswerable | RuntimeException e) {

@@ -32,6 +32,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -56,6 +57,8 @@ final class World {
     enum Disks {
         ZONAL,
         LOCAL,
+        /** Local, in a story that destroys disks and checks only {@link LastWrites}. */
+        ENDANGERED,
         NETWORK,
         /** With copies on nodes. */
         REPLICATED,
@@ -99,6 +102,9 @@ final class World {
 
     /** The pods that have been Ready and were not scaled away, with the last node of each. */
     final Map<String, PodState> members = new TreeMap<>();
+
+    /** The members whose pods do not turn Ready. */
+    final Set<String> hanging = new HashSet<>();
 
     private ClusterView view = ClusterView.EMPTY;
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
@@ -212,6 +218,36 @@ final class World {
                                 List.of())));
     }
 
+    /** Gives a node a deletion timestamp. Its pods run on, and it takes no others. */
+    void beginToDelete(NodeState node) {
+        putNode(node.cordoned(), node.taints(), true);
+    }
+
+    void declareOutOfService(NodeState node) {
+        putNode(
+                node,
+                List.of(new NodeState.Taint(NodeState.Taint.OUT_OF_SERVICE, "", "NoExecute")),
+                node.terminating());
+    }
+
+    private void putNode(NodeState like, List<NodeState.Taint> taints, boolean terminating) {
+        put(
+                new Change.NodePut(
+                        new NodeState(
+                                like.name(),
+                                like.labels(),
+                                like.ready(),
+                                like.notReadySince(),
+                                like.schedulable(),
+                                taints,
+                                like.allocatable(),
+                                like.storageDown(),
+                                like.drained(),
+                                like.missing(),
+                                like.withoutCopies(),
+                                terminating)));
+    }
+
     private static NodeState withRoom(NodeState node, long cpu) {
         return new NodeState(
                 node.name(),
@@ -289,6 +325,12 @@ final class World {
     void delete(PodState pod) {
         put(new Change.PodGone(NAMESPACE, pod.name()));
         storage.ifPresent(disks -> disks.volume(pod).ifPresent(disks.model::detach));
+        // A claim that is being deleted has waited for its pod. Its reclaim policy is Delete.
+        ClaimState claim = view.claim(NAMESPACE, pod.claims().getFirst().claim());
+        if (claim != null && claim.deleted()) {
+            put(new Change.ClaimGone(NAMESPACE, claim.name()));
+            claim.volume().ifPresent(volume -> put(new Change.VolumeGone(volume)));
+        }
     }
 
     private void createPods(StatefulSetState set) {
@@ -314,23 +356,37 @@ final class World {
     private void createClaims(List<ClaimState> claims) {
         for (ClaimState claim : claims) {
             if (view.claim(NAMESPACE, claim.name()) == null) {
-                put(
-                        new Change.ClaimPut(
-                                new ClaimState(
-                                        NAMESPACE,
-                                        claim.name(),
-                                        "claim" + objects++,
-                                        claim.labels(),
-                                        Optional.empty(),
-                                        Optional.empty(),
-                                        claim.storageClass(),
-                                        false,
-                                        now.getEpochSecond(),
-                                        claim.access(),
-                                        false,
-                                        ClaimState.Request.UNKNOWN)));
+                createClaim(claim);
             }
         }
+    }
+
+    /** Creates a claim with the name and the volume of another. */
+    void createClaim(ClaimState like) {
+        putClaim(like, "claim" + objects++, now.getEpochSecond(), false);
+    }
+
+    /** Gives a claim a deletion timestamp. */
+    void beginToDelete(ClaimState claim) {
+        putClaim(claim, claim.uid(), claim.created(), true);
+    }
+
+    private void putClaim(ClaimState like, String uid, long created, boolean deleted) {
+        put(
+                new Change.ClaimPut(
+                        new ClaimState(
+                                NAMESPACE,
+                                like.name(),
+                                uid,
+                                like.labels(),
+                                like.volume(),
+                                Optional.empty(),
+                                like.storageClass(),
+                                deleted,
+                                created,
+                                like.access(),
+                                false,
+                                ClaimState.Request.UNKNOWN)));
     }
 
     // --- every instance
@@ -425,6 +481,7 @@ final class World {
                 put(new Change.PodPut(pod.with(fields -> fields.ready = false)));
             }
         } else if (!pod.ready()
+                && !hanging.contains(pod.name())
                 && pod.node().map(view::node).filter(NodeState::ready).isPresent()) {
             PodState running =
                     pod.with(fields -> {
