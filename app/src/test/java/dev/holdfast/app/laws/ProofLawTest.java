@@ -22,16 +22,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import tools.jackson.core.JsonPointer;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
  * When a storage system says less, or a claim or a PersistentVolume is gone, a copy that must not
@@ -62,7 +57,7 @@ final class ProofLawTest {
         clusters.add(
                 new Recorded(
                         "portworx",
-                        objects(Files.readString(PORTWORX).replace("'id-b1,id-c1'", "id-b1"))
+                        Recorded.parse(Files.readString(PORTWORX).replace("'id-b1,id-c1'", "id-b1"))
                                 .getFirst()
                                 .path("items")
                                 .valueStream()
@@ -88,11 +83,11 @@ final class ProofLawTest {
         Recorded example =
                 new Recorded(
                         file.getFileName().toString(),
-                        objects(Files.readString(file).replace("$", "n")));
+                        Recorded.parse(Files.readString(file).replace("$", "n")));
         for (int i = 1; i <= 4; i++) {
             example.objects()
                     .addAll(
-                            objects(
+                            Recorded.parse(
                                     "{apiVersion: v1, kind: Node, metadata: {name: n%1$d, labels: {kubernetes.io/hostname: n%1$d, openebs.io/nodeid: id-n%1$d}}, status: {conditions: [{type: Ready, status: 'True'}]}}"
                                             .formatted(i)));
         }
@@ -101,19 +96,12 @@ final class ProofLawTest {
                     Recorded cluster = example.copy();
                     cluster.objects()
                             .addAll(
-                                    objects(
+                                    Recorded.parse(
                                             "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data, namespace: db}, spec: {volumeName: %s}}"
                                                     .formatted(volume.at("/metadata/name"))));
                     return cluster;
                 })
                 .toList();
-    }
-
-    private static List<ObjectNode> objects(String yaml) {
-        return YAMLMapper.shared()
-                .readerFor(ObjectNode.class)
-                .<ObjectNode>readValues(yaml)
-                .readAll();
     }
 
     /** Leaves out the states that look like one that was seen, since the law takes long. */
@@ -183,9 +171,9 @@ final class ProofLawTest {
                     .matches("v1|apps/v1|policy/v1|.*k8s.io/v1")) {
                 continue;
             }
-            for (String path : paths(objects.get(i), "").toList()) {
+            for (String path : Recorded.paths(objects.get(i), "").toList()) {
                 if (!MARKS.matcher(path).matches()
-                        && allowsTheLoss(without(last.cluster, i, path), last)) {
+                        && allowsTheLoss(last.cluster.without(i, path), last)) {
                     proofs.add(objects.get(i).at("/metadata/name").asString("") + path);
                 }
             }
@@ -227,35 +215,5 @@ final class ProofLawTest {
                 && !copyIsGone
                 && !DataVolume.liesOnlyOn(dump.view(), volume, last.node::equals)
                 && mayBeReplaced(cluster, last.node);
-    }
-
-    private static Stream<String> paths(JsonNode tree, String path) {
-        Stream<String> below =
-                tree.isArray()
-                        ? IntStream.range(0, tree.size())
-                                .boxed()
-                                .flatMap(i -> paths(tree.get(i), path + "/" + i))
-                        : tree.propertyStream()
-                                .flatMap(field ->
-                                        paths(
-                                                field.getValue(),
-                                                path + "/" + field.getKey().replace("/", "~1")));
-        return Stream.concat(Stream.of(path), below);
-    }
-
-    private static Recorded without(Recorded cluster, int object, String path) {
-        List<ObjectNode> objects = new ArrayList<>(cluster.objects());
-        ObjectNode changed = objects.remove(object).deepCopy();
-        if (!path.isEmpty()) {
-            JsonPointer pointer = JsonPointer.compile(path);
-            JsonNode parent = changed.at(pointer.head());
-            if (parent instanceof ArrayNode list) {
-                list.remove(pointer.last().getMatchingIndex());
-            } else {
-                ((ObjectNode) parent).remove(pointer.last().getMatchingProperty());
-            }
-            objects.add(changed);
-        }
-        return new Recorded(cluster.name(), objects);
     }
 }

@@ -19,10 +19,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tools.jackson.core.JsonPointer;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** A cluster of the field cases as objects, which a law changes and asks about again. */
 record Recorded(String name, List<ObjectNode> objects) {
@@ -77,6 +82,45 @@ record Recorded(String name, List<ObjectNode> objects) {
     Recorded copy() {
         return new Recorded(
                 name, new ArrayList<>(objects.stream().map(ObjectNode::deepCopy).toList()));
+    }
+
+    static List<ObjectNode> parse(String yaml) {
+        return YAMLMapper.shared()
+                .readerFor(ObjectNode.class)
+                .<ObjectNode>readValues(yaml)
+                .readAll();
+    }
+
+    /** The JSON pointer of a tree, and those of everything in it. */
+    static Stream<String> paths(JsonNode tree, String path) {
+        Stream<String> below =
+                tree.isArray()
+                        ? IntStream.range(0, tree.size())
+                                .boxed()
+                                .flatMap(i -> paths(tree.get(i), path + "/" + i))
+                        : tree.propertyStream()
+                                .flatMap(field ->
+                                        paths(
+                                                field.getValue(),
+                                                path + "/" + field.getKey().replace("/", "~1")));
+        return Stream.concat(Stream.of(path), below);
+    }
+
+    /** This cluster without one field of an object. The empty path is the whole object. */
+    Recorded without(int object, String path) {
+        List<ObjectNode> others = new ArrayList<>(objects);
+        ObjectNode changed = others.remove(object).deepCopy();
+        if (!path.isEmpty()) {
+            JsonPointer pointer = JsonPointer.compile(path);
+            JsonNode parent = changed.at(pointer.head());
+            if (parent instanceof ArrayNode list) {
+                list.remove(pointer.last().getMatchingIndex());
+            } else {
+                ((ObjectNode) parent).remove(pointer.last().getMatchingProperty());
+            }
+            others.add(changed);
+        }
+        return new Recorded(name, others);
     }
 
     Dump read() {
