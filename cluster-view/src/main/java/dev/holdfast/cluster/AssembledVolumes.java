@@ -275,7 +275,8 @@ final class AssembledVolumes {
                         volume.stored(),
                         volume.access(),
                         volume.storageClass(),
-                        retention);
+                        retention,
+                        volume.created());
         if (!state.equals(published.apply(volume.name()))) {
             changes.accept(new Change.VolumePut(state));
         }

@@ -260,6 +260,15 @@ public record DataVolume(
                 && storageClass(view, claim) == null;
     }
 
+    /**
+     * Returns when the claim or its volume was created, whichever is later, in seconds since the
+     * epoch; 0 when unknown. A claim may wait for days until its pod gets a node, and only then get
+     * a volume.
+     */
+    public long created() {
+        return Math.max(claim == null ? 0 : claim.created(), volume == null ? 0 : volume.created());
+    }
+
     /** Whether the claim is known and waits for a volume. */
     public boolean unbound() {
         return claim != null && claim.volume().isEmpty();

@@ -13,7 +13,7 @@ import java.util.Set;
  * @param lossWithPod the pods whose only copy of data may be deleted with them, such as a cache in
  *     an emptyDir
  * @param lossWithNode the pods whose last copy of data may be destroyed with a replaced node
- * @param checkedUntil the user has checked that the members whose claims were created until then
+ * @param checkedUntil the user has checked that the members whose volumes were created until then
  *     have all their data, in seconds since the epoch; 0 without such a statement
  * @param resources for each policy's key, the operator's resource as kubectl names it. Advice names
  *     that as the object to annotate

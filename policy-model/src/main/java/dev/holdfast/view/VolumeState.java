@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *     has wiped has its node as {@code holdfast.dev/wiped}
  * @param stored its annotation {@code holdfast.dev/stored}, or empty
  * @param storageClass the name of its StorageClass, or empty
+ * @param created when the PersistentVolume was created, in seconds since the epoch; 0 when unknown
  */
 public record VolumeState(
         String name,
@@ -35,7 +36,8 @@ public record VolumeState(
         String stored,
         AccessModes access,
         String storageClass,
-        VolumeRetention retention) {
+        VolumeRetention retention,
+        long created) {
     /** Stands between the storage system's name for a volume and the name of that system. */
     private static final String OF_SYSTEM = " of ";
 
@@ -79,7 +81,17 @@ public record VolumeState(
             Map<String, String> attributes,
             String stored,
             AccessModes access) {
-        this(name, affinity, copies, driver, attributes, stored, access, "", VolumeRetention.KEPT);
+        this(
+                name,
+                affinity,
+                copies,
+                driver,
+                attributes,
+                stored,
+                access,
+                "",
+                VolumeRetention.KEPT,
+                0);
     }
 
     /** Creates a volume without attributes, annotation and access modes. */
@@ -179,7 +191,8 @@ public record VolumeState(
                 stored,
                 access,
                 storageClass,
-                retention);
+                retention,
+                created);
     }
 
     /** What is known about where the data of a volume is stored. */

@@ -8,11 +8,13 @@ import dev.holdfast.placement.NodeFilter;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.VolumeRetention;
 import dev.holdfast.view.VolumeState;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -119,11 +121,17 @@ record Scheduler(World world) {
         world.put(new Change.PodPut(pod.with(fields -> fields.node = Optional.of(node.name()))));
     }
 
-    private static VolumeState tiedTo(String name, String key, NodeState node) {
+    private VolumeState tiedTo(String name, String key, NodeState node) {
         return new VolumeState(
                 name,
                 NodeAffinity.of(Map.of(key, requireNonNull(node.labels().get(key))), List.of()),
                 new VolumeState.Copies.FromAffinity(),
-                SmallCluster.DRIVER);
+                SmallCluster.DRIVER,
+                Map.of(),
+                "",
+                AccessModes.UNKNOWN,
+                "",
+                VolumeRetention.KEPT,
+                world.now().getEpochSecond());
     }
 }

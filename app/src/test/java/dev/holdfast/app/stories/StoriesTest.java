@@ -49,7 +49,7 @@ final class StoriesTest {
      * other members that are Ready on new volumes.
      */
     private static final long[] LAST_DISKS = {
-        1_000_001, 1_056_273, 1_031_458, 1_000_037, 1_028_202
+        1_000_001, 1_056_273, 1_031_458, 1_000_037, 1_028_202, 1_001_262
     };
 
     @Test

@@ -17,6 +17,7 @@ import java.util.Map;
  *     {@link #NFS_EXPORT}
  * @param stored its annotation {@code holdfast.dev/stored}, or empty
  * @param storageClass the name of its StorageClass, or empty
+ * @param created in seconds since the epoch; 0 when unknown
  */
 public record PersistentVolume(
         String name,
@@ -28,7 +29,8 @@ public record PersistentVolume(
         String stored,
         AccessModes access,
         String storageClass,
-        VolumeRetention retention) {
+        VolumeRetention retention,
+        long created) {
     /** The attribute of a volume that LINSTOR serves over NFS, from the node where it is in use. */
     public static final String NFS_EXPORT = "linstor.csi.linbit.com/nfs-export";
 
@@ -44,6 +46,7 @@ public record PersistentVolume(
                 "",
                 AccessModes.UNKNOWN,
                 "",
-                VolumeRetention.KEPT);
+                VolumeRetention.KEPT,
+                0);
     }
 }

@@ -55,7 +55,8 @@ final class VolumeReader {
                 volume.at("metadata").at("annotations").at(WellKnown.STORED).text(),
                 AccessModes.of(spec.at("accessModes").textItems()),
                 SharedValues.of(spec.at("storageClassName").text()),
-                retention(volume));
+                retention(volume),
+                Metadata.seconds(volume.at("metadata").at("creationTimestamp")));
     }
 
     private static VolumeRetention retention(Field volume) {

@@ -45,7 +45,8 @@ final class Recorder implements RestSource.Listener {
                                     "",
                                     AccessModes.UNKNOWN,
                                     "",
-                                    VolumeRetention.KEPT)));
+                                    VolumeRetention.KEPT,
+                                    0)));
         }
         changes.clear();
     }

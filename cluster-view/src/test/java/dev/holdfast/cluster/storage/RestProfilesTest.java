@@ -183,7 +183,8 @@ final class RestProfilesTest {
                                 "",
                                 AccessModes.UNKNOWN,
                                 "",
-                                VolumeRetention.KEPT)));
+                                VolumeRetention.KEPT,
+                                0)));
         RestReader.read(profile, answers(profile))
                 .forEach((id, facts) -> assembly.put(id, new ObservedObject.OfStorage(facts)));
         return assembly.view();

@@ -14,7 +14,6 @@ import dev.holdfast.reason.RiskRemedy;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.GroupBounds;
 import dev.holdfast.status.Wording;
-import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PodState;
@@ -280,15 +279,15 @@ public final class ProvingMembers {
     }
 
     /**
-     * A volume is as old as its claim, and data without a claim is as old as its pod. So is a local
-     * volume that a drain has wiped under its old claim.
+     * Data without a claim is as old as its pod. So is a local volume that a drain has wiped under
+     * its old claim.
      */
     private boolean isNew(PodState pod) {
         long since = view.time().minus(DataVolume.TIME_TO_FILL).getEpochSecond();
         long claimed =
                 dataOf(pod).stream()
-                        .flatMap(data -> Stream.ofNullable(data.claim()))
-                        .mapToLong(ClaimState::created)
+                        .filter(data -> data.claim() != null)
+                        .mapToLong(DataVolume::created)
                         .max()
                         .orElse(pod.created());
         boolean wiped =

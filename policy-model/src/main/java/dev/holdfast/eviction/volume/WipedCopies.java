@@ -155,6 +155,7 @@ public final class WipedCopies {
                 volume.stored(),
                 volume.access(),
                 volume.storageClass(),
-                volume.retention());
+                volume.retention(),
+                volume.created());
     }
 }

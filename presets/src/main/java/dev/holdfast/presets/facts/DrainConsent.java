@@ -1,6 +1,6 @@
 package dev.holdfast.presets.facts;
 
-import dev.holdfast.replica.MemberHistory;
+import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.AcceptedRisks;
 import dev.holdfast.view.ClusterView;
 import java.util.LongSummaryStatistics;
@@ -40,9 +40,7 @@ public record DrainConsent(
         created.accept(0);
         view.forEachPod(pod -> {
             created.accept(pod.created());
-            MemberHistory.of(view, pod.namespace(), pod.name())
-                    .claims()
-                    .forEach(claim -> created.accept(claim.created()));
+            DataVolume.allOf(view, pod).forEach(data -> created.accept(data.created()));
         });
         return new DrainConsent(pause, emptyDirs, lossOf, created.getMax());
     }
