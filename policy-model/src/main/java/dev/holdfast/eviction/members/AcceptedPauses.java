@@ -4,6 +4,7 @@ import dev.holdfast.eviction.Exemption;
 import dev.holdfast.reason.RiskRemedy;
 import dev.holdfast.view.AcceptedRisks;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NamedPlaces;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
@@ -34,8 +35,12 @@ public final class AcceptedPauses {
                 pod.claims().isEmpty()
                         && pod.needs().storesOnNode()
                         && view.matching(pod.constraints().affinity()).length > 1;
-
+        boolean losesItsNode =
+                state.replaced().isPresent()
+                        && NamedPlaces.of(pod.constraints().affinity()).kind()
+                                == NamedPlaces.Kind.Nodes;
         return !mayStartElsewhereEmpty
+                && !losesItsNode
                 && state.storage()
                         .or(pod::node)
                         .map(view::node)
