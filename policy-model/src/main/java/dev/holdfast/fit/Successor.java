@@ -9,6 +9,7 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.SchedulingConstraints;
 import dev.holdfast.view.SchedulingConstraints.Toleration;
 import dev.holdfast.view.StatefulSetState;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,6 +40,20 @@ public final class Successor {
                         StatefulSetState.of(view, pod)
                                 .map(set -> fromTemplate(view, plain, set.template(), revision)))
                 .orElse(plain);
+    }
+
+    /**
+     * Returns a successor as the extender finds it in its view: created just now, and never Ready.
+     * Whether a member counts as new depends on that; see {@link
+     * dev.holdfast.replica.MemberHistory}. Other pods stay as they are.
+     */
+    public static PodState asCreated(PodState pending, Instant now) {
+        return pending.past() != PodState.Past.WAS_READY
+                ? pending
+                : pending.with(pod -> {
+                    pod.past = PodState.Past.NEVER_READY;
+                    pod.created = now.getEpochSecond();
+                });
     }
 
     /** Returns the revision that a pod's StatefulSet would give its successor, if it is another. */

@@ -144,7 +144,8 @@ public final class PodPlaces {
                         ? DataPins.without(view, pod).reservedOn(Optional.empty())
                         : Successor.of(view, pod);
         boolean known = waiting.equals(view.pod(pod.namespace(), pod.name()));
-        ClusterView with = known ? view : view.apply(new Change.PodPut(waiting));
+        ClusterView with =
+                known ? view : view.apply(new Change.PodPut(Successor.asCreated(waiting, now)));
         return new PodPlaces(
                 with,
                 room,
