@@ -289,11 +289,11 @@ public final class DrainAssessor {
         }
 
         /**
-         * Returns the member that may leave a single node ahead of the others, judged by the copies
-         * that exist now.
+         * Returns the members that may leave a single node ahead of the others, judged by the
+         * copies that exist now.
          */
-        public Optional<PodState> firstInTurn() {
-            return steps(List.of()).turns().moved().stream().findFirst();
+        public List<PodState> firstInTurn() {
+            return steps(List.of()).turns().turns().stream().findFirst().orElse(List.of());
         }
 
         private DrainSteps steps(List<Change> moves) {

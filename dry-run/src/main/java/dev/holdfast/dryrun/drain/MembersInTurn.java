@@ -8,6 +8,7 @@ import dev.holdfast.eviction.storage.NodeDrain;
 import dev.holdfast.eviction.storage.StorageDrain;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Obstacle;
+import dev.holdfast.fit.Successor;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.replica.DataPins;
@@ -38,15 +39,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds an order in which the database pods of one node can leave it, if they may not go together.
  * With two of three etcd pods on the node, for example, one is evicted and starts elsewhere, and
- * only then may the other go.
+ * only then may the other go. Members of one rack leave in one turn, because placement keeps a rack
+ * in one zone.
  *
  * @param frees whether the node may be drained after the moves
- * @param moved the members that leave first, in order, each on the node that it is likely to get;
- *     empty if no order helps
+ * @param turns the members that leave first, turn by turn, each on the node that it is likely to
+ *     get; empty if no order helps
  * @param refusals why members that could run elsewhere may not leave
  */
-public record MembersInTurn(boolean frees, List<PodState> moved, List<EvictionAnswer> refusals) {
+public record MembersInTurn(
+        boolean frees, List<List<PodState>> turns, List<EvictionAnswer> refusals) {
     static final MembersInTurn NO_HELP = new MembersInTurn(false, List.of(), List.of());
+
+    /** Returns the members of all turns, in order. */
+    public List<PodState> moved() {
+        return turns.stream().flatMap(List::stream).toList();
+    }
 
     /**
      * Searches for an order. Every policy is judged as if it were enforced.
@@ -70,20 +78,22 @@ public record MembersInTurn(boolean frees, List<PodState> moved, List<EvictionAn
         if (blocked.isPresent()) {
             return blocked.get();
         }
-        List<PodState> moved = new ArrayList<>();
+        List<List<PodState>> turns = new ArrayList<>();
         while (!NodeDrain.together(
                         view, StorageDrain::ofEverything, List.of(name), remaining, now, replace)
                 .allowed()) {
             List<EvictionAnswer> refusals = new ArrayList<>();
-            Optional<PodState> next = next(view, remaining, situation, refusals);
+            List<PodState> next = next(view, remaining, situation, refusals);
             if (next.isEmpty()) {
                 return new MembersInTurn(false, List.of(), refusals);
             }
-            remaining.removeIf(pod -> pod.key().equals(next.get().key()));
-            moved.add(next.get());
-            view = view.apply(new Change.PodPut(next.get()));
+            turns.add(next);
+            for (PodState moved : next) {
+                remaining.removeIf(pod -> pod.key().equals(moved.key()));
+                view = view.apply(new Change.PodPut(moved));
+            }
         }
-        return new MembersInTurn(true, moved, List.of());
+        return new MembersInTurn(true, turns, List.of());
     }
 
     /**
@@ -116,10 +126,10 @@ public record MembersInTurn(boolean frees, List<PodState> moved, List<EvictionAn
     }
 
     /**
-     * Returns the first member that may be evicted alone and finds another node, as it would run
-     * there.
+     * Returns the first member, or else the first rack, that may be evicted and finds other nodes,
+     * as it would run there.
      */
-    private static Optional<PodState> next(
+    private static List<PodState> next(
             ClusterView view,
             List<PodState> members,
             Situation situation,
@@ -140,13 +150,74 @@ public record MembersInTurn(boolean frees, List<PodState> moved, List<EvictionAn
             if (answer.allowed()) {
                 Optional<NodeState> to = nodeFor(view, pod, situation);
                 if (to.isPresent()) {
-                    return Optional.of(pod.with(its -> its.node = Optional.of(to.get().name())));
+                    return List.of(on(to.get(), pod));
                 }
             } else if (hasNode(view, DataPins.without(view, pod), situation)) {
                 refusals.add(answer);
             }
         }
-        return Optional.empty();
+        return racks(view, members).stream()
+                .map(rack -> movedTogether(view, rack, situation))
+                .flatMap(Optional::stream)
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    private static PodState on(NodeState node, PodState pod) {
+        return pod.with(its -> its.node = Optional.of(node.name()));
+    }
+
+    /**
+     * Returns the sets of several members that have the same role and the same label for their
+     * rack.
+     */
+    private static List<List<PodState>> racks(ClusterView view, List<PodState> members) {
+        record Rack(String policy, int role, String name) {}
+        Map<Rack, List<PodState>> racks = new LinkedHashMap<>();
+        for (PodState pod : members) {
+            for (PolicyMembers policy : view.policiesOf(pod)) {
+                for (int role : policy.rolesOf(pod)) {
+                    policy.roles()
+                            .get(role)
+                            .role()
+                            .replication()
+                            .rackOf(pod.labels())
+                            .ifPresent(name ->
+                                    racks.computeIfAbsent(
+                                                    new Rack(policy.policy().key(), role, name),
+                                                    _ -> new ArrayList<>())
+                                            .add(pod));
+                }
+            }
+        }
+        return racks.values().stream().filter(rack -> rack.size() > 1).toList();
+    }
+
+    /**
+     * Returns the members of a rack on their new nodes, if they may be evicted at once and each
+     * finds one.
+     */
+    private static Optional<List<PodState>> movedTogether(
+            ClusterView view, List<PodState> rack, Situation situation) {
+        if (!rack.stream().allMatch(MembersInTurn::comesBack)
+                || !situation.budgets().allow(view, rack)
+                || !Eviction.together(view, rack, situation.now()).allowed()) {
+            return Optional.empty();
+        }
+        ClusterView after = view;
+        for (PodState pod : rack) {
+            after = after.apply(new Change.PodPut(Successor.of(view, pod)));
+        }
+        List<PodState> moved = new ArrayList<>();
+        for (PodState pod : rack) {
+            Optional<NodeState> to = nodeFor(after, Successor.of(view, pod), situation);
+            if (to.isEmpty()) {
+                return Optional.empty();
+            }
+            moved.add(on(to.get(), pod));
+            after = after.apply(new Change.PodPut(moved.getLast()));
+        }
+        return Optional.of(moved);
     }
 
     /**

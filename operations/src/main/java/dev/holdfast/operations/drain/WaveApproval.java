@@ -157,15 +157,16 @@ final class WaveApproval {
     }
 
     /**
-     * Returns the one of these pods that may leave ahead of the others, if there is one. Call this
-     * right after a refusal.
+     * Returns those of these pods that may leave ahead of the others: one member, one rack, or
+     * none. Call this right after a refusal.
      */
     List<PodState> inTurn(List<String> nodes, List<PodState> pods) {
         if (!judged || nodes.size() > 1) {
             return List.of();
         }
         return assess(withSilentDead(), nodes)
-                .flatMap(DrainAssessor.Assessment::firstInTurn)
+                .map(DrainAssessor.Assessment::firstInTurn)
+                .orElse(List.of())
                 .stream()
                 .flatMap(first -> pods.stream().filter(pod -> pod.key().equals(first.key())))
                 .toList();

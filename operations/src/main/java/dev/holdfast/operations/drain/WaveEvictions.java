@@ -163,7 +163,7 @@ final class WaveEvictions {
         Optional<String> refusal =
                 due.isEmpty() ? Optional.empty() : approval.refusal(steps.goingDown(), due);
         if (refusal.isPresent()) {
-            // They may not go together, but one of them may go first.
+            // They may not go together, but some of them may go first.
             due = approval.inTurn(steps.goingDown(), due);
         }
         Map<String, NodeStep> byName = new HashMap<>();

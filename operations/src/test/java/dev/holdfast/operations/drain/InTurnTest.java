@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.PodState;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 /** A node with several members of one database. */
@@ -86,5 +89,37 @@ final class InTurnTest extends Drains {
                                         cluster.state.change(pod.name(), it -> it.ready = false));
         assertThat(stopped(NODE)).contains("Already down: db-2");
         assertThat(cluster.evictions).isEmpty();
+    }
+
+    private static SmallCluster twoRacksOnOneNode() {
+        SmallCluster state =
+                new SmallCluster()
+                        .nodes("a1", "b1")
+                        .enforce(
+                                "replication: {by: Any, factor: 3, rack: {label: rack}}, survive: [{lose: {zone: 1}}]")
+                        .db("db-0@a1", "db-1@a1", "db-2@a1", "db-3@a1", "db-4@b1", "db-5@b1");
+        for (int i = 0; i < 6; i++) {
+            Map<String, String> labels = Map.of("app", "db", "rack", "r" + i / 2);
+            state.change("db-" + i, pod -> pod.labels = labels);
+        }
+        return state;
+    }
+
+    @Test
+    void theMembersOfARackLeaveInOneTurn() throws CommandFailed {
+        run(twoRacksOnOneNode());
+        List<Instant> times = new CopyOnWriteArrayList<>();
+        cluster.guard =
+                _ -> {
+                    times.add(cluster.now());
+                    return Optional.empty();
+                };
+
+        drain(NODE);
+
+        assertThat(cluster.evictions.subList(0, 2)).containsExactlyInAnyOrder("db-0", "db-1");
+        assertThat(times).hasSize(4);
+        assertThat(times.get(1)).isEqualTo(times.get(0)).isBefore(times.get(2));
+        assertThat(cluster.reboots).isEqualTo(NODE);
     }
 }
