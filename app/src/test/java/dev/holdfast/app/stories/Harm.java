@@ -46,7 +46,10 @@ final class Harm extends AssertionError {
         ALL_RUN,
         /** In a whole cluster a member may go if the others suffice. */
         SPARE_MAY_GO,
-        /** A node whose pods may leave in turn is drained, although they may not go together. */
+        /**
+         * A node whose pods may leave in turn and start elsewhere is drained, although they may not
+         * go together.
+         */
         EMPTIED,
         /** An operator may stop its database. */
         MAY_STOP,

@@ -302,7 +302,9 @@ final class Life {
                 }
             }
         }
+        // kubectl leaves evicted members down, while holdfast drain waits until they are back.
         if (world.podsOn(node).isEmpty()
+                && world.pods().stream().allMatch(PodState::ready)
                 && promises.allWorks()
                 && world.questions(world.view()).drain(node.name()).answer().allowed()) {
             world.check(

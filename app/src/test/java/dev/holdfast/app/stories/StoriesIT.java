@@ -12,6 +12,6 @@ final class StoriesIT {
     void noStoryDoesHarm() {
         long stories = Long.getLong("holdfast.stories", 100_000);
 
-        assertThat(Story.failures(Story.seeds(stories))).isEmpty();
+        assertThat(Findings.of(Story.seeds(stories))).isEmpty();
     }
 }

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,6 +53,12 @@ final class StoriesTest {
         1_000_001, 1_056_273, 1_031_458, 1_000_037, 1_028_202, 1_001_262
     };
 
+    /**
+     * A member is replaced right after a scale-up, and so may be a new one. Then drains by kubectl
+     * that leave members down.
+     */
+    private static final long[] PREDICTIONS = {-1617, -3063, -635, -1880, -3291, -3651};
+
     @Test
     void noStoryDoesHarm() {
         // The seeds take the databases in turn, and in a whole run each gets at least one story.
@@ -61,9 +68,9 @@ final class StoriesTest {
                         Effort.of(0, databases),
                         Long.getLong("holdfast.stories", Effort.of(10, 4 * databases)));
 
-        LongStream pinned = LongStream.concat(LongStream.of(RARE), LongStream.of(LAST_DISKS));
+        LongStream pinned = Stream.of(RARE, LAST_DISKS, PREDICTIONS).flatMapToLong(LongStream::of);
 
-        assertThat(Story.failures(LongStream.concat(Story.seeds(stories), pinned))).isEmpty();
+        assertThat(Findings.of(LongStream.concat(Story.seeds(stories), pinned))).isEmpty();
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.holdfast.app.stories;
 import dev.holdfast.app.stories.Life.Kind;
 import dev.holdfast.app.stories.Life.Step;
 import dev.holdfast.dryrun.Unanswerable;
-import dev.holdfast.testkit.Effort;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -11,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -24,8 +22,6 @@ import java.util.stream.Stream;
 record Story(World.Setting setting, List<Step> before, int size, List<Step> steps) {
     /** The first seed of the stories that destroy local disks. */
     static final long ENDANGERED = 1_000_000;
-
-    private static final int MOST_TOLD = 5;
 
     /** These tell more than the others, so they come more often. */
     private static final List<Kind> KINDS =
@@ -127,9 +123,22 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
         return seed < 0 ? story.replicated(random) : story;
     }
 
+    /** Stories that few seeds come to. */
+    static Stream<Story> written() {
+        return Stream.of(lateZone(), twoRacksOnOneNode());
+    }
+
     /**
-     * A zone opens after the disks were made, so the advice empties one. Few seeds come to that.
+     * Each member of a rack of Mimir keeps the other in its zone, so they must leave the node
+     * together.
      */
+    private static Story twoRacksOnOneNode() {
+        Story mimir = of(-1880);
+        return new Story(
+                mimir.setting, List.of(), mimir.size, List.of(new Step(Kind.REPLACE, 426)));
+    }
+
+    /** A zone opens after the disks were made, so the advice empties one. */
     private static Story lateZone() {
         Database etcd =
                 Database.ALL.stream()
@@ -195,38 +204,25 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
                 all);
     }
 
-    /** What went wrong, and all that happened before. */
-    private record Failure(Object kind, String text) {}
-
     /**
-     * The shortest stories of the first seeds that fail, or else the promises that none has
-     * reached. {@code -Dholdfast.seed} tries one seed.
+     * What went wrong, and all that happened before.
+     *
+     * @param kind the name of the broken promise, or of the exception
      */
-    static List<String> failures(LongStream seeds) {
-        Long only = Long.getLong("holdfast.seed");
-        Set<Harm.Promise> reached = ConcurrentHashMap.newKeySet();
-        List<String> failures =
-                (only == null
-                                ? Stream.concat(seeds.mapToObj(Story::of), Stream.of(lateZone()))
-                                : Stream.of(of(only)))
-                        .parallel()
-                        .filter(story -> story.run(reached).isPresent())
-                        .limit(MOST_TOLD)
-                        .map(Story::shortest)
-                        .toList();
-        return only != null || !Effort.IS_WHOLE || !failures.isEmpty()
-                ? failures
-                : Stream.of(Harm.Promise.values())
-                        .filter(promise -> !reached.contains(promise))
-                        .map(promise -> "no story has checked " + promise)
-                        .toList();
+    record Failure(Story story, String kind, String text) {
+        long seed() {
+            return story.setting.seed();
+        }
     }
 
     private Optional<Failure> run() {
         return run(EnumSet.noneOf(Harm.Promise.class));
     }
 
-    private Optional<Failure> run(Set<Harm.Promise> reached) {
+    /**
+     * @param reached gets the promises that were checked, if the story ends well
+     */
+    Optional<Failure> run(Set<Harm.Promise> reached) {
         Life life = new Life(setting);
         try {
             for (Step step : before) {
@@ -254,7 +250,8 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
                             .toList();
             return Optional.of(
                     new Failure(
-                            e instanceof Harm harm ? harm.promise : e.getClass(),
+                            this,
+                            e instanceof Harm harm ? harm.promise.name() : e.getClass().getName(),
                             "%nseed %d: %s%n  %s%npods: %s%n%s%n"
                                     .formatted(
                                             setting.seed(),
@@ -268,7 +265,7 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
     }
 
     /** Leaves out steps for as long as the story fails in the same way. */
-    private String shortest() {
+    String shortest() {
         Failure failure = run().orElseThrow();
         List<Story> shorter = new ArrayList<>();
         for (int i = steps.size() - 1; i >= 0; i--) {

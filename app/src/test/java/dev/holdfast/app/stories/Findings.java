@@ -1,0 +1,57 @@
+package dev.holdfast.app.stories;
+
+import dev.holdfast.app.stories.Story.Failure;
+import dev.holdfast.testkit.Effort;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** Runs stories to the last one, and tells what went wrong. */
+final class Findings {
+    private Findings() {}
+
+    /**
+     * Returns a text for each broken promise, with all its seeds and the shortest story of the
+     * first. If none is broken, returns the promises that no story has reached. {@code
+     * -Dholdfast.seed} tries one seed.
+     */
+    static List<String> of(LongStream seeds) {
+        Long only = Long.getLong("holdfast.seed");
+        Set<Harm.Promise> reached = ConcurrentHashMap.newKeySet();
+        if (only != null) {
+            return texts(Story.of(only).run(reached).stream().toList());
+        }
+        List<Story> stories =
+                Stream.concat(seeds.distinct().mapToObj(Story::of), Story.written()).toList();
+        List<Failure> failures =
+                stories.parallelStream().flatMap(story -> story.run(reached).stream()).toList();
+        return !failures.isEmpty() || !Effort.IS_WHOLE
+                ? texts(failures)
+                : Stream.of(Harm.Promise.values())
+                        .filter(promise -> !reached.contains(promise))
+                        .map(promise -> "no story has checked " + promise)
+                        .toList();
+    }
+
+    private static List<String> texts(List<Failure> failures) {
+        return failures.stream()
+                .collect(Collectors.groupingBy(Failure::kind, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(Findings::text)
+                .toList();
+    }
+
+    private static String text(List<Failure> ofOneKind) {
+        Failure first = ofOneKind.getFirst();
+        return "%n%s fails for the seeds %s%s"
+                .formatted(
+                        first.kind(),
+                        ofOneKind.stream().map(Failure::seed).toList(),
+                        first.story().shortest());
+    }
+}
