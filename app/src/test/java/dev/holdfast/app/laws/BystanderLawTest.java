@@ -3,7 +3,9 @@ package dev.holdfast.app.laws;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.cluster.object.DrainLease;
 import dev.holdfast.dryrun.Questions;
+import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.testkit.Effort;
 import dev.holdfast.view.ClusterView;
@@ -20,12 +22,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A bystander changes nothing. Nor do the names of nodes, or the order of objects. */
@@ -112,15 +116,29 @@ final class BystanderLawTest {
                                 .map(Pattern::quote)
                                 .collect(Collectors.joining("|", "(?<=\")(?:", ")(?=\\\\?\")")));
         List<ObjectNode> objects = new ArrayList<>();
+        UnaryOperator<String> rename =
+                json -> anyName.matcher(json).replaceAll(found -> names.get(found.group()));
         cluster.objects()
                 .forEach(object ->
                         objects.add(
                                 (ObjectNode)
-                                        Recorded.JSON.readTree(
-                                                anyName.matcher(object.toString())
-                                                        .replaceAll(found ->
-                                                                names.get(found.group())))));
+                                        Recorded.JSON.readTree(rename.apply(object.toString()))));
+        objects.forEach(object -> renameWipedNodes(object, rename));
         Collections.shuffle(objects, random);
         return new Recorded(cluster.name(), objects);
+    }
+
+    /** The record of a drain is compressed, so the names in it are no plain text. */
+    private static void renameWipedNodes(ObjectNode object, UnaryOperator<String> rename) {
+        if (object.at("/metadata/annotations") instanceof ObjectNode annotations
+                && annotations.has(WellKnown.WIPED)) {
+            DrainLease.decode(annotations.get(WellKnown.WIPED).asString(), JsonNode[].class)
+                    .map(nodes ->
+                            nodes.stream()
+                                    .map(node ->
+                                            Recorded.JSON.readTree(rename.apply(node.toString())))
+                                    .toList())
+                    .ifPresent(nodes -> annotations.put(WellKnown.WIPED, DrainLease.encode(nodes)));
+        }
     }
 }
