@@ -201,8 +201,16 @@ record Laws(World world, Random random) {
                         after = after.apply(change);
                     }
                     List<Reason> left = world.questions(after).drain(node).answer().reasons();
+                    // One member needs the node, and another one a copy. The reason stays for that
+                    // one.
+                    boolean forOne =
+                            remedy instanceof Remedy.Uncordon
+                                    && reason.remedies().stream()
+                                            .anyMatch(Remedy.CopyVolumes.class::isInstance);
                     world.check(
-                            Refusals.hasEnded(reason, reasons, left),
+                            forOne
+                                    ? !left.contains(reason)
+                                    : Refusals.hasEnded(reason, reasons, left),
                             Harm.Promise.COMMAND_ENDS_REASON,
                             "%s stays as %s for %s after: %s",
                             reason,
@@ -253,13 +261,7 @@ record Laws(World world, Random random) {
     }
 
     private void restart(PodState pod) {
-        boolean primary =
-                world.setting.database().parts().stream()
-                        .anyMatch(part ->
-                                part.standalone()
-                                        && world.set(part.name()).replicas() == 1
-                                        && world.set(part.name()).owns(pod));
-        if (primary
+        if (world.isOnlyPrimary(pod)
                 && world.pods().size() > 1
                 && Eviction.restart(world.view(), pod, world.now()).allowed()) {
             ClusterView broken = world.view();

@@ -32,6 +32,7 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.StatefulSetState;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -115,6 +116,11 @@ final class Life {
     /** The sizes of the StatefulSets while they are stopped. */
     private final Map<String, Integer> stopped = new TreeMap<>();
 
+    /** The objects of the last check, and its time. */
+    private Set<Object> checked = Set.of();
+
+    private Instant checkedAt = Instant.EPOCH;
+
     /** What has happened, for people. */
     final List<String> log = new ArrayList<>();
 
@@ -149,7 +155,14 @@ final class Life {
             lastWrites.writeAndCheck();
             return;
         }
-        promises.afterStep();
+        // A third of the steps change nothing, and the checks are most of a story's work.
+        Set<Object> objects = world.objects();
+        if (!objects.equals(checked)
+                || world.now().isAfter(checkedAt.plusSeconds(World.MAX_WAIT))) {
+            promises.afterStep();
+            checked = objects;
+            checkedAt = world.now();
+        }
         if (laws.isPresent()) {
             laws.get().check();
         }
@@ -351,14 +364,15 @@ final class Life {
         }
         return goes(
                 pod,
-                World.decided(world.guard.evict(world.view(), NAMESPACE, pod.name(), "", false)));
+                World.decided(world.guard.evict(world.view(), NAMESPACE, pod.name(), "", false)),
+                false);
     }
 
-    private boolean goes(PodState pod, Verdict verdict) {
+    private boolean goes(PodState pod, Verdict verdict, boolean restarts) {
         boolean goes = !(verdict instanceof Verdict.Refused);
         log.add("  " + pod.name() + (goes ? " goes" : " may not go"));
         if (goes) {
-            promises.safeWithout(pod, verdict);
+            promises.safeWithout(pod, verdict, restarts);
             world.delete(pod);
         }
         return goes;
@@ -436,7 +450,8 @@ final class Life {
                                             NAMESPACE,
                                             pod.name(),
                                             CONTROLLER,
-                                            false)))) {
+                                            false)),
+                            true)) {
                 return;
             }
             world.settle();

@@ -66,11 +66,19 @@ record Promises(World world) {
         return other -> other.name().equals(pod.name());
     }
 
-    /** Before a pod goes that the guard has let go. */
-    void safeWithout(PodState pod, Verdict verdict) {
+    /**
+     * Before a pod goes that the guard has let go.
+     *
+     * @param restarts whether its StatefulSet restarts it
+     */
+    void safeWithout(PodState pod, Verdict verdict, boolean restarts) {
         Set<Failure> lost = lostWithout(is(pod));
         if (verdict instanceof Verdict.Allowed allowed) {
-            Set<Failure> unavoidable = failing(is(pod).negate());
+            // The only primary does not wait for its replicas: its restart may repair them.
+            Set<Failure> unavoidable =
+                    restarts && world.isOnlyPrimary(pod)
+                            ? Set.copyOf(lost)
+                            : failing(is(pod).negate());
             // Where nothing is enforced, a warning is all. Else it excuses only what no wait
             // avoids.
             lost.removeIf(failure ->

@@ -55,9 +55,10 @@ final class StoriesTest {
 
     /**
      * A member is replaced right after a scale-up, and so may be a new one. Then drains by kubectl
-     * that leave members down.
+     * that leave members down, a primary that restarts while its replica is down, and a refusal
+     * that names a member which could move.
      */
-    private static final long[] PREDICTIONS = {-1617, -3063, -635, -1880, -3291, -3651};
+    private static final long[] HARMLESS = {-1617, -3063, -635, -1880, -3291, -3651, 1948, -17_904};
 
     @Test
     void noStoryDoesHarm() {
@@ -68,7 +69,7 @@ final class StoriesTest {
                         Effort.of(0, databases),
                         Long.getLong("holdfast.stories", Effort.of(10, 4 * databases)));
 
-        LongStream pinned = Stream.of(RARE, LAST_DISKS, PREDICTIONS).flatMapToLong(LongStream::of);
+        LongStream pinned = Stream.of(RARE, LAST_DISKS, HARMLESS).flatMapToLong(LongStream::of);
 
         assertThat(Findings.of(LongStream.concat(Story.seeds(stories), pinned))).isEmpty();
     }

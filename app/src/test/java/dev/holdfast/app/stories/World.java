@@ -136,6 +136,17 @@ final class World {
         return view;
     }
 
+    /** Returns all that the steps of a story change, except for the time. */
+    Set<Object> objects() {
+        Set<Object> all = new HashSet<>(nodes());
+        view.forEachPod(all::add);
+        view.forEachVolume(all::add);
+        all.addAll(view.claims(NAMESPACE));
+        all.addAll(view.statefulSets(NAMESPACE));
+        all.addAll(view.storageSystems());
+        return all;
+    }
+
     Instant now() {
         return now;
     }
@@ -312,6 +323,15 @@ final class World {
 
     StatefulSetState set(String name) {
         return requireNonNull(view.owner(NAMESPACE, name));
+    }
+
+    /** Whether no other member can take over from a pod. */
+    boolean isOnlyPrimary(PodState pod) {
+        return setting.database.parts().stream()
+                .anyMatch(part ->
+                        part.standalone()
+                                && set(part.name()).replicas() == 1
+                                && set(part.name()).owns(pod));
     }
 
     List<PodState> pods() {

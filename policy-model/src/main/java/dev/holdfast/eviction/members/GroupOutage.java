@@ -77,6 +77,7 @@ final class GroupOutage {
         Result result = Result.HOLD;
         List<String> unknown = new ArrayList<>();
         List<PodState> going = new ArrayList<>();
+        Set<String> stuck = new TreeSet<>();
         List<Remedy> moves = new ArrayList<>();
         List<Remedy> pauses = new ArrayList<>();
         for (PodState pod :
@@ -98,6 +99,7 @@ final class GroupOutage {
             result = Result.worse(result, one);
             unknown.addAll(alone.unknown());
             if (one == Result.FAIL) {
+                stuck.add(pod.name());
                 moves.addAll(MoveRemedies.of(context, pod));
             }
             if (one != Result.HOLD
@@ -133,7 +135,7 @@ final class GroupOutage {
                                     .formatted(
                                             state.name(),
                                             named(operations),
-                                            names,
+                                            String.join(" and ", stuck),
                                             going.stream()
                                                             .allMatch(pod ->
                                                                     UsableNodes.keepsDataAtHome(
