@@ -58,7 +58,7 @@
     <it.classes>**/DemoIT.java, **/ReviewEndpointIT.java, **/MainCallsIT.java</it.classes>
     <!-- For scripts/coverage. -->
     <test.agent />
-    <!-- Tests end before the second compiler has paid for itself; benchmarks do not. -->
+    <!-- Most tests end before the second compiler has paid for itself. Benchmarks, the model of the guard and StoriesIT do not. -->
     <test.jvm.compilers>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</test.jvm.compilers>
     <!-- Long proofs have the JUnit tag "full". -->
     <it.excluded.tags>full</it.excluded.tags>

@@ -188,4 +188,20 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- StoriesIT is the only long proof here. It runs long enough for the second compiler, and makes much garbage. -->
+      <id>long-proofs</id>
+      <activation>
+        <property>
+          <name>groups</name>
+          <value>full</value>
+        </property>
+      </activation>
+      <properties>
+        <test.jvm.compilers>-Xmn600m</test.jvm.compilers>
+      </properties>
+    </profile>
+  </profiles>
 </project>
