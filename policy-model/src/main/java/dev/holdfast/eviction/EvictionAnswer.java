@@ -119,11 +119,10 @@ public record EvictionAnswer(
                 all.stream().max(Comparator.comparingInt(EvictionAnswer::weight)).orElse(ALLOWED);
         return new EvictionAnswer(
                 worst.result,
-                all.stream()
-                        .filter(one -> one.weight() == worst.weight())
-                        .flatMap(one -> one.reasons.stream())
-                        .distinct()
-                        .toList(),
+                Reason.merged(
+                        all.stream()
+                                .filter(one -> one.weight() == worst.weight())
+                                .flatMap(one -> one.reasons.stream())),
                 all.stream().flatMap(one -> one.outages.stream()).distinct().toList(),
                 all.stream().flatMap(one -> one.losses.stream()).distinct().toList());
     }

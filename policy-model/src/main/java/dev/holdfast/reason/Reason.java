@@ -1,6 +1,8 @@
 package dev.holdfast.reason;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,6 +34,28 @@ public record Reason(ReasonCode code, String message, String field, List<Remedy>
             ReasonCode code, String message, String field, List<String> fixes) {
         return new Reason(
                 code, message, field, fixes.stream().<Remedy>map(Remedy.InWords::new).toList());
+    }
+
+    /**
+     * Returns these reasons in their order. Those that differ only in their remedies become one,
+     * which has them all.
+     */
+    public static List<Reason> merged(Stream<Reason> reasons) {
+        Map<List<Object>, Reason> byFinding = new LinkedHashMap<>();
+        reasons.forEach(reason ->
+                byFinding.merge(
+                        List.of(reason.code, reason.message, reason.field),
+                        reason,
+                        Reason::withRemediesOf));
+        return List.copyOf(byFinding.values());
+    }
+
+    private Reason withRemediesOf(Reason other) {
+        return new Reason(
+                code,
+                message,
+                field,
+                Stream.concat(remedies.stream(), other.remedies.stream()).distinct().toList());
     }
 
     /** The sentences of its remedies. */

@@ -287,20 +287,21 @@ public sealed interface StorageRemedy extends Remedy {
 
         @Override
         public String action() {
-            return "remove disk %s in %s and add it anew, unless it is only not mounted"
+            List<String> names =
+                    new TreeMap<>(disks)
+                            .entrySet().stream()
+                                    .flatMap(node ->
+                                            node.getValue().stream()
+                                                    .map(disk -> disk + " of " + node.getKey()))
+                                    .toList();
+            return "remove disk %s in %s and add it anew, unless it is only not mounted%s"
                     .formatted(
-                            Remedy.names(
-                                    new TreeMap<>(disks)
-                                            .entrySet().stream()
-                                                    .flatMap(node ->
-                                                            node.getValue().stream()
-                                                                    .map(disk ->
-                                                                            disk
-                                                                                    + " of "
-                                                                                    + node
-                                                                                            .getKey()))
-                                                    .toList()),
-                            system);
+                            names.getFirst(),
+                            system,
+                            names.size() == 1
+                                    ? ""
+                                    : ". Then ask again, because the same goes for "
+                                            + Remedy.names(names.subList(1, names.size())));
         }
 
         /** Returns the command for the first disk. Only Longhorn's is known. */

@@ -171,7 +171,8 @@ public final class WavesText {
     private static void some(String indent, List<String> texts, Lines lines) {
         texts.stream().limit(MOST).forEach(text -> lines.add(indent, text));
         if (texts.size() > MOST) {
-            lines.add(indent, "%d more are in -o json.".formatted(texts.size() - MOST));
+            int more = texts.size() - MOST;
+            lines.add(indent, "%d more %s in -o json.".formatted(more, more == 1 ? "is" : "are"));
         }
     }
 }
