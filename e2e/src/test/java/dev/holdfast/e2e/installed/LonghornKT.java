@@ -451,7 +451,7 @@ final class LonghornKT {
         try (var old =
                 replace(terminal, List.of(release.resolve("holdfast").toString()), work, 1)) {
             wiped.add(wipeNext(longhorn, work, old).getKey());
-            old.await("Uncordoned");
+            old.await("(Uncordoned)");
             old.process().destroyForcibly().waitFor();
         }
         longhorn.rebuilds(true);
