@@ -23,6 +23,15 @@ locality: "Off"
 # true: Holdfast may list the ConfigMaps of all namespaces, and the reporter may get them. Some databases have their settings there, and some ConfigMaps hold passwords.
 readConfigMaps: false
 
+# A CronJob that restarts remote pods beside their copies. An application of one pod is down during its restart.
+moveToCopies:
+  # For example "0 3 * * *". There is no CronJob while it is empty.
+  schedule: ""
+  # For example Europe/Berlin. That of kube-controller-manager when empty.
+  timeZone: ""
+  # When empty: a request of 100m CPU, and 512Mi of memory as request and limit.
+  resources: {}
+
 # Service accounts of operators whose deletions of members are guarded, for all policies: [{namespace: elastic-system, name: elastic-operator}].
 operators: []
 
@@ -32,6 +41,9 @@ config: {}
 files: {}
 # A Secret whose keys are files in /etc/holdfast/secret, for example tokens of storage systems.
 secretFiles: ""
+
+# ERROR, WARN, INFO or DEBUG, for the service and the reporter.
+logLevel: INFO
 
 resources:
   requests: {cpu: 250m, memory: 512Mi}
@@ -61,6 +73,10 @@ certificates:
   secretName: ""
   # An issuer of cert-manager, for example {kind: ClusterIssuer, name: internal}.
   issuerRef: {}
+
+service:
+  # The address of the Service holdfast, which the file of the cluster's own kube-scheduler names. Kubernetes chooses one when empty.
+  clusterIP: ""
 
 page:
   # true: pods of the cluster reach the page and the dry-run API at https://holdfast.NAMESPACE.svc:9445.

@@ -235,7 +235,7 @@ rules:
 - apiGroups: [events.k8s.io]
   resources: [events]
   verbs: [create]
-# The leader: labels members, wakes pods that wait, and deletes a pod that waits for a node without its data.
+# The leader: labels members, wakes pods that wait, and deletes a pod that waits for a node without its data, or for calls that fail.
 - apiGroups: [""]
   resources: [pods]
   verbs: [patch, delete]
@@ -370,7 +370,7 @@ rules:
 - apiGroups: [""]
   resources: [configmaps]
   resourceNames: [holdfast-status]
-  verbs: [get, create, patch]
+  verbs: [get, list, watch, create, patch]
 # The authority that signs Holdfast's certificates, and whom callers are to trust.
 - apiGroups: [""]
   resources: [secrets, configmaps]
@@ -378,7 +378,7 @@ rules:
 - apiGroups: [""]
   resources: [secrets]
   resourceNames: [holdfast-ca]
-  verbs: [get, update]
+  verbs: [get, list, watch, update]
 - apiGroups: [""]
   resources: [configmaps]
   resourceNames: [holdfast-ca-trust]
@@ -603,7 +603,7 @@ spec:
         - kube-scheduler
         - --config=/etc/holdfast/scheduler.yaml
         - --secure-port=10259
-        # Otherwise each pod that starts somewhere wakes every member that was refused.
+        # Otherwise each pod that starts somewhere wakes every member that was refused. Remove it for a version above 1.37.
         - --feature-gates=SchedulerPopFromBackoffQ=false
         ports:
         - {name: scheduler, containerPort: 10259}

@@ -73,6 +73,18 @@ groups:
       summary: "Namespace {{ $labels.database_namespace }} is protected, but has workloads with data and without a policy: {{ $value }}."
       runbook: docs/alerts/HoldfastDatabaseWithoutPolicy.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastDatabaseWithoutPolicy"
+  - alert: HoldfastRequiredPodRemote
+    expr: |
+      (max by (database_namespace) (holdfast_locality_required_remote_pods)
+        or max by (database_namespace) (last_over_time(holdfast_locality_required_remote_pods[5m])) unless on () holdfast:leader:settled) > 0
+    for: 30m
+    labels:
+      severity: warning
+      namespace: "{{ $labels.database_namespace }}"
+    annotations:
+      summary: "Namespace {{ $labels.database_namespace }} has pods with the locality Required that run away from their copies: {{ $value }}."
+      runbook: docs/alerts/HoldfastRequiredPodRemote.md
+      runbook_url: "http://localhost:9445/runbook?alert=HoldfastRequiredPodRemote"
   - alert: HoldfastGenerationFailing
     expr: |
       (max by (database_namespace) (holdfast_generated_failing)
@@ -157,6 +169,15 @@ groups:
       summary: The cluster's kube-scheduler places pods without an answer of Holdfast. Neither locality nor a policy decides their nodes.
       runbook: docs/alerts/HoldfastSchedulerNotAsking.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastSchedulerNotAsking"
+  - alert: HoldfastSchedulerUnchecked
+    expr: min(holdfast_scheduler_probe_age_seconds) > 1800
+    # The first probe after a long shutdown needs a moment.
+    for: 2m
+    labels: {severity: warning}
+    annotations:
+      summary: For half an hour no probe has shown whether the cluster's kube-scheduler calls Holdfast.
+      runbook: docs/alerts/HoldfastSchedulerUnchecked.md
+      runbook_url: "http://localhost:9445/runbook?alert=HoldfastSchedulerUnchecked"
   - alert: HoldfastSchedulerMismatch
     expr: max(holdfast_scheduler_mismatch) == 1
     for: 15m

@@ -58,3 +58,8 @@ scheduler: {{ $ports.scheduler | default (.Values.hostNetwork | default false | 
 {{- $units := dict "" 1 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 }}
 {{- mulf (trimSuffix $unit $limit) (get $units $unit) | int64 }}
 {{- end }}
+
+{{/* The option of Java for the value logLevel; empty for the default. */}}
+{{- define "holdfast.logOption" -}}
+{{- if ne (.Values.logLevel | default "INFO") "INFO" }}-Dholdfast.log.level={{ .Values.logLevel }}{{ end }}
+{{- end }}

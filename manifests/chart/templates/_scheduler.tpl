@@ -26,3 +26,13 @@ v{{ semver . }}
 {{- end }}
 {{- include "holdfast.image" $image }}
 {{- end }}
+
+{{/* Not empty if kube-scheduler's version is known to have the feature gate SchedulerPopFromBackoffQ. One that lacks a given gate does not start. */}}
+{{- define "holdfast.hasBackoffGate" -}}
+{{- $image := .Values.scheduler.image }}
+{{- $tag := $image.tag }}
+{{- if not (or $tag $image.digest) }}
+{{- $tag = include "holdfast.clusterTag" . }}
+{{- end }}
+{{- regexFind "^v?1\\.3[3-7]\\b" ($tag | default "") }}
+{{- end }}

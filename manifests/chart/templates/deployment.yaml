@@ -98,7 +98,7 @@ spec:
         env:
         # Java takes a quarter of the memory limit by itself.
         - name: JAVA_TOOL_OPTIONS
-          value: -XX:MaxRAMPercentage=60
+          value: -XX:MaxRAMPercentage=60{{ with include "holdfast.logOption" . }} {{ . }}{{ end }}
         {{- if ge (include "holdfast.memoryBytes" . | int64) 1000000000 }}
         # G1 needs more memory, and does not pause for seconds in a large cluster. Only this variable wins over the image's options.
         - name: _JAVA_OPTIONS
@@ -152,8 +152,10 @@ spec:
         {{- if not (dig "clientCertificates" true .Values.scheduler) }}
         - --authentication-skip-lookup=true
         {{- end }}
-        # Otherwise each pod that starts somewhere wakes every member that was refused.
+        {{- if include "holdfast.hasBackoffGate" . }}
+        # Otherwise each pod that starts somewhere wakes every member that was refused. Remove it for a version above 1.37.
         - --feature-gates=SchedulerPopFromBackoffQ=false
+        {{- end }}
         ports:
         - {name: scheduler, containerPort: {{ $ports.scheduler }}}
         # Asks Holdfast, not kube-scheduler: while Holdfast beside it is not ready this kube-scheduler can place nobody, so it ends, and the

@@ -8,6 +8,9 @@ metadata:
     {{- include "holdfast.labels" .root | nindent 4 }}
     app.kubernetes.io/component: {{ .component }}
 spec:
+  {{- with .address }}
+  clusterIP: {{ quote . }}
+  {{- end }}
   selector:
     {{- include "holdfast.selector" .root | nindent 4 }}
     {{- if eq .component "metrics" }}
@@ -28,7 +31,7 @@ spec:
 {{- if .Values.page.service }}
 {{- $calls = append $calls (dict "name" "page" "port" 9445 "targetPort" "page") }}
 {{- end }}
-{{- include "holdfast.service" (dict "root" . "name" "holdfast" "component" "calls" "ports" $calls) }}
+{{- include "holdfast.service" (dict "root" . "name" "holdfast" "component" "calls" "ports" $calls "address" (.Values.service | default dict).clusterIP) }}
 {{- include "holdfast.service" (dict "root" . "name" "holdfast-metrics" "component" "metrics" "ports" $metrics) }}
 {{- if .Values.networkPolicy.enabled }}
 apiVersion: networking.k8s.io/v1

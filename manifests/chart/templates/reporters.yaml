@@ -138,6 +138,10 @@ spec:
         {{- if $values.allowHostNetwork }}
         - --allow-host-network
         {{- end }}
+        {{- with include "holdfast.logOption" . }}
+        env:
+        - {name: JAVA_TOOL_OPTIONS, value: {{ quote . }}}
+        {{- end }}
         ports:
         - {name: probes, containerPort: 9440}
         startupProbe:

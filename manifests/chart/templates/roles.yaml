@@ -29,33 +29,7 @@ rules:
   verbs: [get, list, watch]
 # Where storage systems say that the copies of volumes are. Those that are not installed cost nothing. A profile of your own needs
 # a rule like these for its group and plurals (docs/reference/storage-profiles.md, "A profile of your own").
-- apiGroups: [carina.storage.io]
-  resources: [logicvolumes]
-  verbs: [get, list, watch]
-- apiGroups: [directpv.min.io]
-  resources: [directpvvolumes]
-  verbs: [get, list, watch]
-- apiGroups: [disk.csi.azure.com]
-  resources: [azdrivernodes]
-  verbs: [get, list, watch]
-- apiGroups: [hwameistor.io]
-  resources: [localstoragenodes, localvolumereplicas, localvolumes]
-  verbs: [get, list, watch]
-- apiGroups: [local.openebs.io]
-  resources: [lvmvolumes]
-  verbs: [get, list, watch]
-- apiGroups: [longhorn.io]
-  resources: [nodes, replicas, volumes]
-  verbs: [get, list, watch]
-- apiGroups: [storage.deckhouse.io]
-  resources: [replicatedvolumereplicas, replicatedvolumes]
-  verbs: [get, list, watch]
-- apiGroups: [topolvm.io]
-  resources: [logicalvolumes]
-  verbs: [get, list, watch]
-- apiGroups: [zfs.openebs.io]
-  resources: [zfsvolumes]
-  verbs: [get, list, watch]
+{{- include "holdfast.storageRules" . }}
 # What was allowed for the members of a policy. Each instance writes it before it allows a volume's node, a binding or an eviction.
 - apiGroups: [holdfast.dev]
   resources: [placementledgers]
@@ -92,7 +66,7 @@ rules:
 - apiGroups: [events.k8s.io]
   resources: [events]
   verbs: [create]
-# The leader: labels members, wakes pods that wait, and deletes a pod that waits for a node without its data.
+# The leader: labels members, wakes pods that wait, and deletes a pod that waits for a node without its data, or for calls that fail.
 - apiGroups: [""]
   resources: [pods]
   verbs: [patch, delete]
@@ -116,31 +90,7 @@ rules:
   resources: [dataplacementpolicies]
   verbs: [create, update, patch, delete]
 # The sizes, settings and health of databases. Holdfast reads only what the presets of the watched databases ask for.
-- {apiGroups: [apps], resources: [deployments], verbs: [list, watch]}
-- {apiGroups: [acid.zalan.do], resources: [postgresqls], verbs: [list, watch]}
-- {apiGroups: [apps.foundationdb.org], resources: [foundationdbclusters], verbs: [list, watch]}
-- {apiGroups: [ceph.rook.io], resources: [cephblockpools, cephclusters, cephfilesystems, cephobjectstores, cephobjectzones], verbs: [list, watch]}
-- {apiGroups: [clickhouse.altinity.com], resources: [clickhouseinstallations], verbs: [list, watch]}
-- {apiGroups: [core.pingcap.com], resources: [pdgroups, tikvgroups], verbs: [list, watch]}
-- {apiGroups: [couchbase.com], resources: [couchbasebuckets, couchbaseclusters], verbs: [list, watch]}
-- {apiGroups: [crdb.cockroachlabs.com], resources: [crdbclusters], verbs: [list, watch]}
-- {apiGroups: [elasticsearch.k8s.elastic.co], resources: [elasticsearches], verbs: [list, watch]}
-- {apiGroups: [hdfs.stackable.tech], resources: [hdfsclusters], verbs: [list, watch]}
-- {apiGroups: [k8s.mariadb.com], resources: [mariadbs], verbs: [list, watch]}
-- {apiGroups: [kafka.strimzi.io], resources: [kafkanodepools, kafkas, kafkatopics], verbs: [list, watch]}
-- {apiGroups: [minio.min.io], resources: [tenants], verbs: [list, watch]}
-- {apiGroups: [opensearch.opster.io], resources: [opensearchclusters], verbs: [list, watch]}
-- {apiGroups: [opensearch.org], resources: [opensearchclusters], verbs: [list, watch]}
-- {apiGroups: [pgv2.percona.com], resources: [perconapgclusters], verbs: [list, watch]}
-- {apiGroups: [pingcap.com], resources: [tidbclusters], verbs: [list, watch]}
-- {apiGroups: [postgres-operator.crunchydata.com], resources: [postgresclusters], verbs: [list, watch]}
-- {apiGroups: [postgresql.cnpg.io], resources: [clusters], verbs: [list, watch]}
-- {apiGroups: [psmdb.percona.com], resources: [perconaservermongodbs], verbs: [list, watch]}
-- {apiGroups: [stackgres.io], resources: [sgclusters], verbs: [list, watch]}
-- {apiGroups: [workloads.kubeblocks.io], resources: [instancesets], verbs: [list, watch]}
-{{- if .Values.readConfigMaps }}
-- {apiGroups: [""], resources: [configmaps], verbs: [list, watch]}
-{{- end }}
+{{- include "holdfast.presetRules" . }}
 # The leader: whether the goals of a policy hold.
 - apiGroups: [holdfast.dev]
   resources: [dataplacementpolicies/status]
@@ -205,7 +155,7 @@ rules:
 - apiGroups: [""]
   resources: [configmaps]
   resourceNames: [holdfast-status]
-  verbs: [get, create, patch]
+  verbs: [get, list, watch, create, patch]
 {{- if not .Values.scheduler.enabled }}
 # The long-lived certificates for your kube-scheduler, and the pod that shows whether it calls Holdfast.
 - apiGroups: [""]
@@ -214,7 +164,7 @@ rules:
 - apiGroups: [""]
   resources: [secrets]
   resourceNames: [holdfast-extender-ca]
-  verbs: [get, update]
+  verbs: [get, list, watch, update]
 {{- end }}
 {{- if not (include "holdfast.tlsSecret" .) }}
 # The authority that signs Holdfast's certificates, and whom callers are to trust.
@@ -224,7 +174,7 @@ rules:
 - apiGroups: [""]
   resources: [secrets]
   resourceNames: [holdfast-ca]
-  verbs: [get, update]
+  verbs: [get, list, watch, update]
 - apiGroups: [""]
   resources: [configmaps]
   resourceNames: [holdfast-ca-trust]
@@ -234,7 +184,7 @@ rules:
 - apiGroups: [""]
   resources: [secrets]
   resourceNames: [holdfast-scheduler-client]
-  verbs: [get, patch]
+  verbs: [get, list, watch, patch]
 {{- end }}
 {{- end }}
 ---

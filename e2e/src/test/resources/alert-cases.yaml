@@ -303,6 +303,41 @@ tests:
         summary: The cluster's kube-scheduler places pods without an answer of Holdfast. Neither locality nor a policy decides their nodes.
         runbook: docs/alerts/HoldfastSchedulerNotAsking.md
         runbook_url: "http://localhost:9445/runbook?alert=HoldfastSchedulerNotAsking"
+- name: probes that show nothing fire after half an hour, and those that come every ten minutes never
+  interval: 1m
+  input_series:
+  - series: 'holdfast_scheduler_probe_age_seconds{instance="a"}'
+    values: 0+60x9 0+60x9 0+60x40 0x5
+  alert_rule_test:
+  - {eval_time: 49m, alertname: HoldfastSchedulerUnchecked}
+  - eval_time: 55m
+    alertname: HoldfastSchedulerUnchecked
+    exp_alerts:
+    - exp_labels: {severity: warning}
+      exp_annotations:
+        summary: For half an hour no probe has shown whether the cluster's kube-scheduler calls Holdfast.
+        runbook: docs/alerts/HoldfastSchedulerUnchecked.md
+        runbook_url: "http://localhost:9445/runbook?alert=HoldfastSchedulerUnchecked"
+  - {eval_time: 63m, alertname: HoldfastSchedulerUnchecked}
+- name: a Required pod that stays remote fires, and one that soon gets a copy does not
+  interval: 1m
+  input_series:
+  - series: 'holdfast_leader{instance="a"}'
+    values: 1x40
+  - series: 'holdfast_locality_required_remote_pods{instance="a",database_namespace="wiki"}'
+    values: 2x40
+  - series: 'holdfast_locality_required_remote_pods{instance="a",database_namespace="shop"}'
+    values: 1x20 0x20
+  alert_rule_test:
+  - {eval_time: 25m, alertname: HoldfastRequiredPodRemote}
+  - eval_time: 35m
+    alertname: HoldfastRequiredPodRemote
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: wiki, database_namespace: wiki}
+      exp_annotations:
+        summary: "Namespace wiki has pods with the locality Required that run away from their copies: 2."
+        runbook: docs/alerts/HoldfastRequiredPodRemote.md
+        runbook_url: "http://localhost:9445/runbook?alert=HoldfastRequiredPodRemote"
 - name: the certificate of kube-scheduler fires a week before its end, until one instance sees a new one
   interval: 1m
   input_series:

@@ -19,14 +19,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What is logged, and how: from INFO on to standard error, one JSON object a line. Code, and no
- * {@code logback.xml}, for the reader of that takes 3 MiB and a tenth of a second at every start. A
- * file named by {@code -Dlogback.configurationFile}, or a {@code logback-test.xml} on the class
- * path, is read instead.
+ * What is logged, and how: by default from INFO on, to standard error, one JSON object a line.
+ * Code, and no {@code logback.xml}, for the reader of that takes 3 MiB and a tenth of a second at
+ * every start. A file named by {@code -Dlogback.configurationFile}, or a {@code logback-test.xml}
+ * on the class path, is read instead.
  */
 public final class LogSetup extends ContextAwareBase implements Configurator {
     /** A system property for commands: their users read errors as sentences, not as logs. */
     static final String QUIET_LIBRARIES = "holdfast.quiet-libraries";
+
+    /**
+     * The system property with the lowest level that is logged. The Helm value {@code logLevel}
+     * sets it.
+     */
+    static final String LEVEL = "holdfast.log.level";
 
     private static final String FILE = "logback.configurationFile";
     private static final String FILE_OF_TESTS = "/logback-test.xml";
@@ -106,7 +112,10 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
             QUIETER.forEach((name, level) -> logging.getLogger(name).setLevel(level));
         }
         Logger root = logging.getLogger(Logger.ROOT_LOGGER_NAME);
-        root.setLevel(Level.INFO);
+        Level level = Level.toLevel(System.getProperty(LEVEL), Level.INFO);
+        // Below INFO, libraries log requests with their tokens and keys.
+        root.setLevel(level.isGreaterOrEqual(Level.INFO) ? level : Level.INFO);
+        logging.getLogger("dev.holdfast").setLevel(level);
         LogQueue queue = new LogQueue();
         queue.setContext(logging);
         queue.addAppender(err);

@@ -23,6 +23,8 @@ import java.util.ServiceLoader;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class LogSetupTest {
     private final LoggerContext logging = new LoggerContext();
@@ -133,5 +135,19 @@ final class LogSetupTest {
     void aFileOnTheClassPathOfTestsIsReadInstead() {
         assertThat(new LogSetup().configure(logging)).isEqualTo(ExecutionStatus.INVOKE_NEXT_IF_ANY);
         assertThat(appenders()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DEBUG,INFO", "WARN,WARN"})
+    void aLevelIsHoldfastsOwnAndOnlyQuietensLibraries(String level, String ofLibraries) {
+        System.setProperty(LogSetup.LEVEL, level);
+        try {
+            LogSetup.apply(logging);
+        } finally {
+            System.clearProperty(LogSetup.LEVEL);
+        }
+
+        assertThat(logging.getLogger("dev.holdfast.guard").getEffectiveLevel()).hasToString(level);
+        assertThat(logging.getLogger("io.fabric8").getEffectiveLevel()).hasToString(ofLibraries);
     }
 }

@@ -168,6 +168,12 @@ public final class WellKnown {
      */
     public static final String MAY_PAUSE = "holdfast.dev/may-pause";
 
+    /**
+     * Annotation of a workload or of its pods. With {@code false}, {@code holdfast move --to-copies
+     * --unattended} restarts none of them.
+     */
+    public static final String MOVE_TO_COPIES = "holdfast.dev/move-to-copies";
+
     /** Its value for storage that outlives every node and zone of the cluster. */
     public static final String STORED_OUTSIDE = "outside";
 

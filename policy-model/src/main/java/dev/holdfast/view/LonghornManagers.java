@@ -19,6 +19,9 @@ public record LonghornManagers(Optional<String> stoppedIn) {
 
     private static final String CSI_PLUGIN = "longhorn-csi-plugin";
 
+    /** A label selector for all the pods that matter here. */
+    public static final String SELECTOR = "app in (" + MANAGER + "," + CSI_PLUGIN + ")";
+
     /** Looks at every pod, once for each view. */
     public static LonghornManagers of(ClusterView view) {
         return view.shared(LonghornManagers.class, LonghornManagers.class, () -> find(view));

@@ -1,5 +1,7 @@
 package dev.holdfast.app.act;
 
+import dev.holdfast.app.status.InstallationStatus;
+import dev.holdfast.app.status.InstalledHoldfast;
 import dev.holdfast.controller.SchedulerWatch;
 import dev.holdfast.controller.webhook.InstalledLocality;
 import dev.holdfast.dryrun.PodName;
@@ -55,6 +57,12 @@ public final class MoveCommand extends JudgedCommand {
     private boolean emptyDirs;
 
     @Option(
+            names = "--unattended",
+            description =
+                    "with --to-copies, for a CronJob: do not ask, do not fail for a skipped pod, and do not repeat a restart that was in vain")
+    private boolean unattended;
+
+    @Option(
             names = "--trust-new-volumes",
             description =
                     "delete data although the other members' volumes are less than a day old, and no report calls one of them current")
@@ -67,6 +75,13 @@ public final class MoveCommand extends JudgedCommand {
 
     @Override
     int act(PrintWriter out, PrintWriter err) throws CommandFailed, Unanswerable {
+        if (unattended && (!toCopies || target.dryRun)) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    toCopies
+                            ? "--unattended restarts pods; leave it out for --dry-run"
+                            : "--unattended needs --to-copies");
+        }
         if (toCopies) {
             return toCopies(choice(), out, err);
         }
@@ -102,6 +117,18 @@ public final class MoveCommand extends JudgedCommand {
         }
         try (KubernetesClient client = reader.cluster().client(0)) {
             List<Change> settings = InstalledLocality.read(client).settings();
+            if (unattended) {
+                InstalledHoldfast holdfast = InstalledHoldfast.find(client, Optional.empty());
+                return new RestartSession(
+                                reader,
+                                client,
+                                settings,
+                                () -> trouble(holdfast),
+                                target.timeout,
+                                out,
+                                err)
+                        .runUnattended(choice, holdfast.namespace());
+            }
             return target.dryRun
                     ? print(
                             RestartPlan.of(
@@ -128,6 +155,13 @@ public final class MoveCommand extends JudgedCommand {
         return plan.exitCode();
     }
 
+    /** Nobody is there to know that Holdfast is down, so it must be known to work. */
+    private static Optional<String> trouble(InstalledHoldfast holdfast) {
+        return InstallationStatus.placesPods(holdfast, Instant.now())
+                ? Optional.empty()
+                : Optional.of("Holdfast is not known to place new pods now (see holdfast status)");
+    }
+
     private static Optional<String> absence(KubernetesClient client) {
         InstalledLocality installed = InstalledLocality.read(client);
         if (installed.absent()) {
@@ -137,7 +171,10 @@ public final class MoveCommand extends JudgedCommand {
             return Optional.of(
                     "kube-scheduler gets no answer from Holdfast (see holdfast status), so Holdfast would not place the successor");
         }
-        return SchedulerWatch.lookOnce(client, Instant.now()) == Schedulers.State.MISSING
+        // The Lease of Holdfast's own kube-scheduler stays after a change to the cluster's.
+        return !installed.usesClusterScheduler()
+                        && SchedulerWatch.lookOnce(client, Instant.now())
+                                == Schedulers.State.MISSING
                 ? Optional.of(
                         "Holdfast's kube-scheduler does not run, so it would not place the successor")
                 : Optional.empty();

@@ -99,7 +99,8 @@ public final class CertsCommand implements Runnable {
             print(
                     """
                     The next root signs as soon as every webhook configuration has it.
-                    Restart each kube-scheduler that calls Holdfast over TLS and has run since before the last rotation.
+                    Restart each kube-scheduler that has copied certificates, if it has run since before the last rotation.
+                        One with the file of holdfast scheduler-config --distribution needs nothing.
                     See: holdfast certs status
                     """);
             return ExitCode.OK;
@@ -125,7 +126,7 @@ public final class CertsCommand implements Runnable {
             throw new CommandFailed(
                     ExitCode.USAGE,
                     "callers refuse Holdfast until they trust the new authority: the API server for"
-                            + " some seconds, a kube-scheduler that calls over TLS until you restart"
+                            + " some seconds, a kube-scheduler with copied certificates until you restart"
                             + " it; repeat with --yes");
         }
         return with(client -> {
@@ -133,7 +134,7 @@ public final class CertsCommand implements Runnable {
             print(
                     """
                     The leader makes a new authority now.
-                    Restart each kube-scheduler that calls Holdfast over TLS.
+                    Restart each kube-scheduler that has copied certificates, once it has the new ones.
                     See: holdfast certs status
                     """);
             return ExitCode.OK;

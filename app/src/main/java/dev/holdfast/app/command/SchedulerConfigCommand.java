@@ -232,8 +232,9 @@ public final class SchedulerConfigCommand implements Callable<Integer> {
     private String whole(ExtenderConfig extender) {
         return """
         # Start with:
-        #   kube-scheduler --config=THIS_FILE --feature-gates=SchedulerPopFromBackoffQ=false
-        # Without that gate, pods that start elsewhere wake every refused member at once: 20 refused members and 150
+        #   kube-scheduler --config=THIS_FILE
+        # From 1.33 to 1.37, add --feature-gates=SchedulerPopFromBackoffQ=false. A version that lacks the gate does not start.
+        # Without it, pods that start elsewhere wake every refused member at once: 20 refused members and 150
         # other pods were seen to make 1,545 filter calls, with it 40.
         # Its identity needs the ClusterRoles system:kube-scheduler and system:volume-scheduler, the Role
         # extension-apiserver-authentication-reader in kube-system, and a Role for its lease %4$s in %1$s.
@@ -289,9 +290,7 @@ public final class SchedulerConfigCommand implements Callable<Integer> {
 
     private String part(ExtenderConfig extender) {
         return """
-        # Add this to the configuration of the kube-scheduler that is there, and start it with
-        #   --feature-gates=SchedulerPopFromBackoffQ=false
-        # where that can be set: without it, pods that start elsewhere wake every refused member at once.
+        # Add this to the configuration of the kube-scheduler that is there.
         # Mind: any extender switches opportunistic batching off for all profiles of that process, and kube-scheduler asks
         # about a sample of the nodes only, unless percentageOfNodesToScore is 100. An own second scheduler
         # (holdfast scheduler-config, without --existing) leaves all other pods alone.

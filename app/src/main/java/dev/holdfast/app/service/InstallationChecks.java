@@ -6,10 +6,12 @@ import dev.holdfast.controller.LeaderTask;
 import dev.holdfast.controller.WebhookCoverage;
 import dev.holdfast.controller.installation.FactsWriter;
 import dev.holdfast.controller.installation.InstallationFacts;
+import dev.holdfast.controller.installation.RemoteCount;
 import dev.holdfast.controller.installation.SchedulerFacts;
 import dev.holdfast.controller.installation.SchedulerVersion;
 import dev.holdfast.controller.installation.StatusConfigMap;
 import dev.holdfast.controller.installation.ViewFacts;
+import dev.holdfast.controller.member.StrandedPods;
 import dev.holdfast.controller.metrics.ControllerMetrics;
 import dev.holdfast.controller.probe.ApiServerProbePods;
 import dev.holdfast.controller.probe.SchedulerProbe;
@@ -97,17 +99,30 @@ record InstallationChecks(
     }
 
     /**
-     * The probe of the scheduler, and the writer of the facts. Without webhooks there is no
-     * installation.
+     * The probe of the scheduler, what follows from its result, and the writer of the facts.
+     * Without webhooks there is no installation.
      */
-    List<LeaderTask> tasks(Optional<WebhookConfigurations> configurations) {
+    List<LeaderTask> tasks(
+            Optional<WebhookConfigurations> configurations, BooleanSupplier mayWrite) {
         List<LeaderTask> tasks = new ArrayList<>(scheduler.stream().toList());
-        configurations.ifPresent(
-                written -> tasks.add(new FactsWriter(store, view -> facts(view, written))));
+        configurations.ifPresent(written -> {
+            StrandedPods stranded = StrandedPods.of(store.client(), watched, mayWrite);
+            RemoteCount remote = new RemoteCount();
+            tasks.addAll(
+                    List.of(
+                            stranded,
+                            remote,
+                            new FactsWriter(
+                                    store, view -> facts(view, written, remote, stranded))));
+        });
         return tasks;
     }
 
-    private InstallationFacts facts(ClusterView view, WebhookConfigurations written) {
+    private InstallationFacts facts(
+            ClusterView view,
+            WebhookConfigurations written,
+            RemoteCount remote,
+            StrandedPods stranded) {
         WebhookProbe probe = webhooks.orElseThrow();
         return new InstallationFacts(
                 Instant.now(),
@@ -120,6 +135,8 @@ record InstallationChecks(
                         .map(SchedulerProbe::facts)
                         .orElseGet(() -> SchedulerFacts.ofOwn(schedulers())),
                 ViewFacts.storage(view, cluster.options(), cluster.sources()),
-                ViewFacts.namespaces(view, cluster.options()));
+                ViewFacts.namespaces(view, cluster.options()),
+                remote.last(),
+                ViewFacts.stranded(stranded.left()));
     }
 }

@@ -63,7 +63,9 @@ final class LeaderService implements AutoCloseable {
                         LeaderWork.start("holdfast-placeholders", leads, tasks.placeholders()),
                         LeaderWork.start("holdfast-probe", leads, tasks.webhookProbe()),
                         LeaderWork.start(
-                                "holdfast-checks", leads, checks.tasks(hooks.configurations())),
+                                "holdfast-checks",
+                                leads,
+                                checks.tasks(hooks.configurations(), leads)),
                         LeaderWork.start("holdfast-installation", leads, tasks.installation()),
                         LeaderWork.start("holdfast-leader", leads, tasks.pendingPods()),
                         LeaderWork.start("holdfast-upkeep", leads, tasks.upkeep()),

@@ -70,7 +70,8 @@ record LiveSource(
                                                 == Configuration.Locality.Preferred,
                                         configuration.schedulers().aliases(),
                                         own));
-        WebhookSetup hooks = WebhookSetup.of(client, configuration, cluster.options(), registry);
+        WebhookSetup hooks =
+                resources.add(WebhookSetup.of(client, configuration, cluster.options(), registry));
         WatchedSchedulers schedulers =
                 resources.add(WatchedSchedulers.start(client, configuration, registry));
         AssumedPods assumed = new AssumedPods();

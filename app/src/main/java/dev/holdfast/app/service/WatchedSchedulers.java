@@ -10,6 +10,8 @@ import dev.holdfast.view.Schedulers;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -67,6 +69,18 @@ record WatchedSchedulers(
                 .description(
                         "1 while the cluster's own kube-scheduler binds pods without an answer of Holdfast")
                 .register(registry);
+        Instant started = Instant.now();
+        probed.ifPresent(results ->
+                Gauge.builder(
+                                "holdfast.scheduler.probe.age.seconds",
+                                () ->
+                                        Duration.between(
+                                                        results.last().probed().orElse(started),
+                                                        Instant.now())
+                                                .toSeconds())
+                        .description(
+                                "Since a probe last showed whether the cluster's own kube-scheduler calls Holdfast")
+                        .register(registry));
         return schedulers;
     }
 

@@ -8,7 +8,7 @@ import dev.holdfast.cluster.storage.StorageProfiles;
 import dev.holdfast.controller.LeaderTask;
 import dev.holdfast.controller.certificate.ExtenderSecret;
 import dev.holdfast.controller.certificate.OwnCertificates;
-import dev.holdfast.controller.certificate.SecretStore;
+import dev.holdfast.controller.certificate.WatchedSecret;
 import dev.holdfast.controller.metrics.ControllerMetrics;
 import dev.holdfast.controller.webhook.TrustedBundle;
 import dev.holdfast.controller.webhook.WebhookAccess;
@@ -44,7 +44,8 @@ record WebhookSetup(
         Optional<ExtenderSecret> extenderSecret,
         Optional<WebhookKey> key,
         Optional<WebhookConfigurations> configurations,
-        List<LeaderTask> tasks) {
+        List<LeaderTask> tasks)
+        implements AutoCloseable {
     static WebhookSetup of(
             KubernetesClient client,
             Configuration configuration,
@@ -60,7 +61,7 @@ record WebhookSetup(
                 configuration.needsExtenderSecret()
                         ? Optional.of(
                                 new ExtenderSecret(
-                                        new SecretStore(client, namespace, ExtenderSecret.NAME),
+                                        new WatchedSecret(client, namespace, ExtenderSecret.NAME),
                                         InstantSource.system()))
                         : Optional.empty();
         if (certificates.isPresent() || extenderSecret.isPresent()) {
@@ -171,5 +172,12 @@ record WebhookSetup(
         } catch (IOException _) {
             return Optional.empty();
         }
+    }
+
+    /** Ends the watches of the Secrets, which an instance has even if it never leads. */
+    @Override
+    public void close() {
+        extenderSecret.ifPresent(ExtenderSecret::close);
+        certificates.ifPresent(own -> own.tasks().forEach(LeaderTask::close));
     }
 }

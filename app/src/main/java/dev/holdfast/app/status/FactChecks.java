@@ -17,8 +17,8 @@ import java.util.Optional;
  * @param namespace the installation's
  */
 record FactChecks(String namespace, InstallationFacts facts, Instant now) {
-    private static final String WEBHOOKS = "webhooks";
-    private static final String SCHEDULER = "scheduler";
+    static final String WEBHOOKS = "webhooks";
+    static final String SCHEDULER = "scheduler";
     private static final String HOW_TO = "docs/how-to/cluster-scheduler.md";
     private static final ToDo WAIT = ToDo.of("ask again in a minute");
 
@@ -40,7 +40,18 @@ record FactChecks(String namespace, InstallationFacts facts, Instant now) {
                             "None",
                             "The cluster has no storage system that Holdfast has a profile for."));
         }
+        facts.stranded().map(FactChecks::stranded).ifPresent(checks::add);
         return checks;
+    }
+
+    private static Check stranded(InstallationFacts.Stranded pods) {
+        return Check.fault(
+                "pods",
+                "Stranded",
+                "These wait for the calls, although they could start without Holdfast: %s. The leader cannot recreate them."
+                        .formatted(InstallationStatus.some(pods.names(), pods.count())),
+                ToDo.of(
+                        "mend the calls, or create each pod again. For a Job, create the Job again. Do not delete a pod that Velero is restoring"));
     }
 
     private Check webhooks() {
@@ -188,6 +199,13 @@ record FactChecks(String namespace, InstallationFacts facts, Instant now) {
                             "Holdfast cannot read it: " + system.cause(),
                             ToDo.of(
                                     "see that it runs, and check Holdfast's ClusterRole or the Helm value config.source.storage. See docs/alerts/HoldfastCannotRead.md"));
+            case NOT_SERVED ->
+                    Check.unknown(
+                            name,
+                            "NotServed",
+                            "It has a StorageClass, but its CustomResourceDefinitions are missing. So its copies are unknown, and pods under Required wait.",
+                            ToDo.of(
+                                    "install the storage system again, or delete its StorageClass if no volume uses it"));
             case NOT_ASKED ->
                     Check.unknown(
                             name,

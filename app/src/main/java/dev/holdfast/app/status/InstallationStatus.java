@@ -8,6 +8,7 @@ import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.ShellCommand;
 import dev.holdfast.reason.ToDo;
+import dev.holdfast.status.Wording;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -55,11 +56,40 @@ public final class InstallationStatus {
      * @throws KubernetesClientException when the API server fails in another way
      */
     public static InstallationStatus read(InstalledHoldfast holdfast, Instant now) {
+        InstallationStatus own = ofHoldfast(holdfast, now);
+        return new InstallationStatus(
+                own.namespace,
+                own.instances,
+                own.facts,
+                own.checks.stream()
+                        .map(check -> LonghornCheck.confirm(check, holdfast.client()))
+                        .toList());
+    }
+
+    /**
+     * Whether Holdfast is known to place new pods now: the API server reaches its webhooks, and
+     * kube-scheduler asks it.
+     */
+    public static boolean placesPods(InstalledHoldfast holdfast, Instant now) {
+        return ofHoldfast(holdfast, now).checks.stream()
+                .filter(check -> check.result() == Result.HOLD)
+                .map(Check::name)
+                .toList()
+                .containsAll(List.of(FactChecks.WEBHOOKS, FactChecks.SCHEDULER));
+    }
+
+    private static InstallationStatus ofHoldfast(InstalledHoldfast holdfast, Instant now) {
         String namespace = holdfast.namespace();
         try {
-            Optional<Instances> instances =
-                    holdfast.deployment().map(InstallationStatus::instances);
-            return of(namespace, instances, holdfast.facts(), now);
+            Optional<Deployment> deployment = holdfast.deployment();
+            return deployment.isEmpty()
+                    ? notInstalled(namespace, holdfast.hasWebhooks())
+                    : of(
+                            namespace,
+                            instances(deployment.get()),
+                            holdfast.facts()
+                                    .filter(facts -> !Rollout.hasReplaced(deployment.get(), facts)),
+                            now);
         } catch (KubernetesClientException e) {
             if (!ApiErrors.isForbidden(e)) {
                 throw e;
@@ -90,33 +120,49 @@ public final class InstallationStatus {
     }
 
     /**
-     * @param instances empty if there is no Deployment
+     * @param hasWebhooks whether webhook configurations still lead to that namespace
      */
+    static InstallationStatus notInstalled(String namespace, boolean hasWebhooks) {
+        List<Check> checks = new ArrayList<>();
+        checks.add(
+                Check.fault(
+                        INSTANCES,
+                        "NotInstalled",
+                        "The namespace " + namespace + " has no Deployment holdfast.",
+                        ToDo.of(
+                                "name Holdfast's namespace with -n, or install it. See docs/how-to/install.md")));
+        if (hasWebhooks) {
+            checks.add(
+                    Check.fault(
+                            FactChecks.WEBHOOKS,
+                            "LeftBehind",
+                            "Their configurations are still there, and nobody answers. So the API server may refuse new members and evictions under Enforce.",
+                            ToDo.of(
+                                    "install Holdfast again. To do without it, delete them",
+                                    ShellCommand.of(
+                                            "kubectl",
+                                            "delete",
+                                            "mutatingwebhookconfiguration/zz-holdfast-pods",
+                                            "validatingwebhookconfiguration/zz-holdfast-policies"))));
+        }
+        return new InstallationStatus(namespace, Optional.empty(), Optional.empty(), checks);
+    }
+
     static InstallationStatus of(
             String namespace,
-            Optional<Instances> instances,
+            Instances instances,
             Optional<InstallationFacts> written,
             Instant now) {
-        if (instances.isEmpty()) {
-            return only(
-                    namespace,
-                    Check.fault(
-                            INSTANCES,
-                            "NotInstalled",
-                            "The namespace " + namespace + " has no Deployment holdfast.",
-                            ToDo.of(
-                                    "name Holdfast's namespace with -n, or install it. See docs/how-to/install.md")));
-        }
         Optional<InstallationFacts> recent =
                 written.filter(facts ->
-                        instances.get().ready() > 0
+                        instances.ready() > 0
                                 && Duration.between(facts.time(), now).abs().compareTo(OLD) < 0);
         List<Check> checks = new ArrayList<>();
-        checks.add(check(namespace, instances.get()));
+        checks.add(check(namespace, instances));
         recent.ifPresentOrElse(
                 facts -> checks.addAll(new FactChecks(namespace, facts, now).all()),
                 () -> checks.add(withoutFacts(namespace, written, now)));
-        return new InstallationStatus(namespace, instances, recent, checks);
+        return new InstallationStatus(namespace, Optional.of(instances), recent, checks);
     }
 
     private static Check check(String namespace, Instances instances) {
@@ -164,7 +210,7 @@ public final class InstallationStatus {
                                         "The last leader wrote %s."
                                                 .formatted(ago(facts.time(), now)))
                                 .orElse(
-                                        "No leader has written the ConfigMap %s; versions before 0.7.0 do not."
+                                        "No leader of this version has written the ConfigMap %s; versions before 0.7.0 do not."
                                                 .formatted(StatusConfigMap.NAME)),
                 ToDo.of(
                         "if this lasts for a minute while an instance is ready, check your clock, and read the logs",
@@ -228,6 +274,8 @@ public final class InstallationStatus {
                                                 Lines.Cell.of(check.text())))
                                 .toList());
         facts.ifPresent(known -> addNamespaces(lines.gap(), known.namespaces()));
+        facts.flatMap(InstallationFacts::remote)
+                .ifPresent(remote -> addRemote(lines.gap(), remote));
         for (Check check : checks) {
             check.toDo()
                     .ifPresent(toDo ->
@@ -268,13 +316,37 @@ public final class InstallationStatus {
     }
 
     private static String names(InstallationFacts.Namespaces group) {
-        List<String> shown = group.names().stream().limit(5).toList();
-        String names =
-                String.join(", ", shown)
-                        + (group.count() > shown.size()
-                                ? " and %d more".formatted(group.count() - shown.size())
-                                : "");
-        return group.byDefault() ? "every namespace that is not left out" : names;
+        return group.byDefault()
+                ? "every namespace that is not left out"
+                : some(group.names(), group.count());
+    }
+
+    /** The first few of {@code count} names. */
+    static String some(List<String> names, int count) {
+        List<String> shown = names.stream().limit(5).toList();
+        return String.join(", ", shown)
+                + (count > shown.size() ? " and %d more".formatted(count - shown.size()) : "");
+    }
+
+    private static void addRemote(Lines lines, InstallationFacts.Remote remote) {
+        lines.add(
+                        "",
+                        "Away from their copies: %s%s. See which a restart would bring back:"
+                                .formatted(
+                                        Wording.count(remote.count(), "pod"),
+                                        remote.required() > 0
+                                                ? ", %d with Required".formatted(remote.required())
+                                                : ""))
+                .command(
+                        remote.namespaces().size() > 1
+                                ? "holdfast move --to-copies --dry-run -A"
+                                : ShellCommand.of(
+                                        "holdfast",
+                                        "move",
+                                        "--to-copies",
+                                        "--dry-run",
+                                        "-n",
+                                        remote.namespaces().getFirst()));
     }
 
     /** The answer for programs. An empty optional is left out. */
@@ -285,7 +357,8 @@ public final class InstallationStatus {
             Optional<Instances> instances,
             Optional<String> checkedAt,
             List<CheckJson> checks,
-            Optional<List<InstallationFacts.Namespaces>> namespaces) {}
+            Optional<List<InstallationFacts.Namespaces>> namespaces,
+            Optional<InstallationFacts.Remote> remotePods) {}
 
     record CheckJson(
             String name,
@@ -313,6 +386,7 @@ public final class InstallationStatus {
                                         check.toDo().map(ToDo::text),
                                         check.toDo().map(ToDo::commands).orElse(List.of())))
                         .toList(),
-                facts.map(InstallationFacts::namespaces));
+                facts.map(InstallationFacts::namespaces),
+                facts.flatMap(InstallationFacts::remote));
     }
 }

@@ -47,6 +47,11 @@ public record InstalledHoldfast(KubernetesClient client, String namespace) {
                 client.apps().deployments().inNamespace(namespace).withName(NAME).get());
     }
 
+    /** Whether the API server is configured to call webhooks in its namespace. */
+    boolean hasWebhooks() {
+        return InstalledLocality.read(client).namespace().equals(Optional.of(namespace));
+    }
+
     /** Returns what its leader has written last. */
     public Optional<InstallationFacts> facts() {
         return new StatusConfigMap(client, namespace).read();

@@ -11,6 +11,8 @@ import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.Schedulers.State;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -30,6 +32,8 @@ final class InstallationStatusTest {
     private WebhookCoverage webhooks = WebhookCoverage.COVERED;
     private SchedulerFacts scheduler = probed(State.ASKING, 300, "");
     private Storage.State storage = Storage.State.READ;
+    private Optional<InstallationFacts.Remote> remote = Optional.empty();
+    private Optional<InstallationFacts.Stranded> stranded = Optional.empty();
 
     private static SchedulerFacts probed(State state, int secondsAgo, String doubt) {
         return new SchedulerFacts(
@@ -42,23 +46,24 @@ final class InstallationStatusTest {
                 Optional.empty());
     }
 
-    private InstallationStatus status() {
+    private InstallationFacts facts() {
         List<String> names = IntStream.range(0, 20).mapToObj(i -> "team-" + i).toList();
-        InstallationFacts facts =
-                new InstallationFacts(
-                        written,
-                        "0.7.0",
-                        new InstallationFacts.Webhooks(webhooks, "timeout", unwritten),
-                        scheduler,
-                        List.of(new Storage("longhorn", storage, "forbidden")),
-                        List.of(
-                                new InstallationFacts.Namespaces(
-                                        "locality", "Preferred", false, 5000, names)));
+        return new InstallationFacts(
+                written,
+                "0.7.0",
+                new InstallationFacts.Webhooks(webhooks, "timeout", unwritten),
+                scheduler,
+                List.of(new Storage("longhorn", storage, "forbidden")),
+                List.of(
+                        new InstallationFacts.Namespaces(
+                                "locality", "Preferred", false, 5000, names)),
+                remote,
+                stranded);
+    }
+
+    private InstallationStatus status() {
         return InstallationStatus.of(
-                "holdfast",
-                Optional.of(new InstallationStatus.Instances(ready, 2)),
-                Optional.of(facts),
-                NOW);
+                "holdfast", new InstallationStatus.Instances(ready, 2), Optional.of(facts()), NOW);
     }
 
     private void assertIs(Result result) {
@@ -118,6 +123,7 @@ final class InstallationStatusTest {
         "COVERED,FAILING,FAIL",
         "COVERED,LOADING,UNKNOWN",
         "COVERED,NOT_ASKED,UNKNOWN",
+        "COVERED,NOT_SERVED,UNKNOWN",
         "UNPROVEN,FAILING,FAIL"
     })
     void aFaultOutweighsWhatIsUnknown(
@@ -143,8 +149,7 @@ final class InstallationStatusTest {
 
     @Test
     void aNamespaceWithoutHoldfastIsAFault() {
-        InstallationStatus status =
-                InstallationStatus.of("holdfast", Optional.empty(), Optional.empty(), NOW);
+        InstallationStatus status = InstallationStatus.notInstalled("holdfast", false);
 
         assertThat(status.result()).isEqualTo(Result.FAIL);
         assertThat(status.lines().text()).contains("no Deployment");
@@ -154,5 +159,65 @@ final class InstallationStatusTest {
     void aWebhookConfigurationThatCannotBeWrittenIsAFaultAlthoughTheOtherIsReached() {
         unwritten = "the ValidatingWebhookConfiguration: forbidden";
         assertIs(Result.FAIL);
+    }
+
+    @Test
+    void remotePodsAreCountedAndAreNoFault() {
+        remote = Optional.of(new InstallationFacts.Remote(3, 1, List.of("wiki")));
+
+        assertIs(Result.HOLD);
+        assertThat(status().lines().text())
+                .contains("3 pods, 1 with Required", "holdfast move --to-copies --dry-run -n wiki");
+        assertThat(status().json().remotePods()).isEqualTo(remote);
+    }
+
+    @Test
+    void podsThatTheLeaderCannotRecreateAreNamed() {
+        stranded = Optional.of(new InstallationFacts.Stranded(2, List.of("shop/backup-x")));
+
+        assertIs(Result.FAIL);
+        assertThat(status().json().checks().getLast().text()).contains("shop/backup-x and 1 more");
+    }
+
+    @Test
+    void webhooksThatOutliveTheNamespaceAreAFaultOfTheirOwn() {
+        assertThat(InstallationStatus.notInstalled("holdfast", true).json().checks())
+                .extracting(InstallationStatus.CheckJson::reason)
+                .containsExactly("NotInstalled", "LeftBehind");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "holdfast:0.6.0,0.7.0,-20,true",
+        "holdfast:latest,0.6.0,-20,true",
+        "holdfast:0.7.0,0.6.0,-20,false",
+        "holdfast:0.6.0,0.6.0,60,false"
+    })
+    void factsFromBeforeTheRolloutOfAnotherVersionDoNotCount(
+            String image, String label, int writtenAfter, boolean replaced) {
+        written = NOW.plusSeconds(writtenAfter);
+        Deployment deployment =
+                new DeploymentBuilder()
+                        .withNewMetadata()
+                        .addToLabels("app.kubernetes.io/version", label)
+                        .endMetadata()
+                        .withNewSpec()
+                        .withNewTemplate()
+                        .withNewSpec()
+                        .addNewContainer()
+                        .withImage(image)
+                        .endContainer()
+                        .endSpec()
+                        .endTemplate()
+                        .endSpec()
+                        .withNewStatus()
+                        .addNewCondition()
+                        .withReason("NewReplicaSetAvailable")
+                        .withLastUpdateTime(NOW.toString())
+                        .endCondition()
+                        .endStatus()
+                        .build();
+
+        assertThat(Rollout.hasReplaced(deployment, facts())).isEqualTo(replaced);
     }
 }

@@ -93,7 +93,12 @@ final class StatefulSetReader {
     /** What a StatefulSet says about its data goes for its pods, and needs no restart of them. */
     static Map<String, String> annotations(Field statefulSet, PodState template) {
         Map<String, String> all = new HashMap<>(template.annotations());
-        for (String key : List.of(WellKnown.DATA, WellKnown.MOVE_BACK, WellKnown.MAY_PAUSE)) {
+        for (String key :
+                List.of(
+                        WellKnown.DATA,
+                        WellKnown.MOVE_BACK,
+                        WellKnown.MAY_PAUSE,
+                        WellKnown.MOVE_TO_COPIES)) {
             if (statefulSet.at("metadata").at("annotations").at(key).value() instanceof String value
                     && PodAnnotations.keepsValue(value)) {
                 all.put(key, value);

@@ -16,7 +16,7 @@ public interface AuthorityStore {
      */
     record Content(Optional<String> version, Map<String, String> data) {}
 
-    /** Reads it now. */
+    /** Returns it as it is now, or was a moment ago. */
     Content read();
 
     /**
@@ -26,4 +26,7 @@ public interface AuthorityStore {
      * @return whether it was written; false when somebody else has written since it was read
      */
     boolean write(Optional<String> version, Map<String, String> data);
+
+    /** Ends its watch, if it has one. */
+    default void close() {}
 }

@@ -119,4 +119,9 @@ public final class ExtenderSecret implements LeaderTask {
         }
         problem = text;
     }
+
+    @Override
+    public void close() {
+        store.close();
+    }
 }

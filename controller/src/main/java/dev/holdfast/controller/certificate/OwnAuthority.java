@@ -168,4 +168,9 @@ public final class OwnAuthority implements LeaderTask {
         }
         return now;
     }
+
+    @Override
+    public void close() {
+        store.close();
+    }
 }

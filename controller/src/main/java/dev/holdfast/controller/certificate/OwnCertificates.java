@@ -61,7 +61,7 @@ public final class OwnCertificates {
             Optional<Supplier<Optional<String>>> trusted) {
         RotationRules rules = new RotationRules(CertificateLifetimes.DEFAULT, settings.names());
         InstantSource clock = InstantSource.system();
-        SecretStore store = new SecretStore(client, settings.namespace(), settings.secret());
+        AuthorityStore store = new WatchedSecret(client, settings.namespace(), settings.secret());
         OwnAuthority authority =
                 trusted.map(bundle -> new OwnAuthority(store, rules, clock, bundle))
                         .orElseGet(() -> new OwnAuthority(store, rules, clock));

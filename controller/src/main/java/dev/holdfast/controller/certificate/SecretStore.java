@@ -41,7 +41,7 @@ public final class SecretStore implements AuthorityStore {
     }
 
     /** The values as text. */
-    static Map<String, String> decoded(Secret secret) {
+    private static Map<String, String> decoded(Secret secret) {
         Map<String, String> decoded = new TreeMap<>();
         @Nullable Map<String, String> data = secret.getData();
         if (data != null) {

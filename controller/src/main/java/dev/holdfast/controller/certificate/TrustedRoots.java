@@ -10,7 +10,6 @@ import dev.holdfast.view.ClusterView;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -42,6 +41,7 @@ public final class TrustedRoots implements LeaderTask {
     private final String namespace;
     private final String configMap;
     private final boolean withClient;
+    private final WatchedSecret clientSecret;
     private final Supplier<Optional<Authority>> authority;
     private final RotationRules rules;
     private final InstantSource clock;
@@ -69,6 +69,7 @@ public final class TrustedRoots implements LeaderTask {
         this.namespace = namespace;
         this.configMap = secret + "-trust";
         this.withClient = withClient;
+        this.clientSecret = new WatchedSecret(client, namespace, CLIENT_SECRET);
         this.authority = authority;
         this.rules = rules;
         this.clock = clock;
@@ -121,9 +122,7 @@ public final class TrustedRoots implements LeaderTask {
     }
 
     private void keepClient(Authority stored, Instant now) {
-        @Nullable Secret read =
-                client.secrets().inNamespace(namespace).withName(CLIENT_SECRET).get();
-        Map<String, String> data = read == null ? Map.of() : SecretStore.decoded(read);
+        Map<String, String> data = clientSecret.read().data();
         CertifiedKey leaf = rules.leaf(CertificateUsage.CLIENT, certificate(data), stored, now);
         Map<String, String> wanted =
                 Map.of(
@@ -155,5 +154,10 @@ public final class TrustedRoots implements LeaderTask {
 
     private void apply(HasMetadata object) {
         client.resource(object).fieldManager("holdfast").forceConflicts().serverSideApply();
+    }
+
+    @Override
+    public void close() {
+        clientSecret.close();
     }
 }

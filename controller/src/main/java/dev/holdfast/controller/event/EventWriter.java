@@ -1,5 +1,6 @@
 package dev.holdfast.controller.event;
 
+import dev.holdfast.kube.ApiFailure;
 import io.fabric8.kubernetes.api.model.MicroTime;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.events.v1.Event;
@@ -11,8 +12,10 @@ import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Writes Events within {@link EventLimits}. Owned by one thread; a write that fails is logged and
@@ -67,11 +70,20 @@ final class EventWriter {
             return true;
         } catch (KubernetesClientException e) {
             limits.failed(topic, now, pause);
-            LOG.atWarn()
+            LOG.atLevel(isNamespaceEnding(e) ? Level.DEBUG : Level.WARN)
                     .addKeyValue("object", key)
                     .log("could not write an event: {}", e.getMessage());
             return false;
         }
+    }
+
+    /** Nobody would read the event. */
+    private static boolean isNamespaceEnding(KubernetesClientException e) {
+        return ApiFailure.of(e) == ApiFailure.GONE
+                || Stream.ofNullable(e.getStatus())
+                        .flatMap(status -> Stream.ofNullable(status.getDetails()))
+                        .flatMap(details -> details.getCauses().stream())
+                        .anyMatch(cause -> "NamespaceTerminating".equals(cause.getReason()));
     }
 
     private Event event(ObjectReference regarding, Text text) {

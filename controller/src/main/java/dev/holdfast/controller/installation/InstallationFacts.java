@@ -3,6 +3,7 @@ package dev.holdfast.controller.installation;
 import dev.holdfast.controller.WebhookCoverage;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What the leader has found out about its installation. It is kept in a {@link StatusConfigMap}.
@@ -11,6 +12,8 @@ import java.util.List;
  * @param version the leader's; empty if it was not started from a package
  * @param storage the storage systems of the cluster that Holdfast knows, sorted by name
  * @param namespaces a group for each way in which namespaces are switched on
+ * @param remote empty if there are none, or a release before 0.8.0 wrote the facts
+ * @param stranded the same
  */
 public record InstallationFacts(
         Instant time,
@@ -18,7 +21,9 @@ public record InstallationFacts(
         Webhooks webhooks,
         SchedulerFacts scheduler,
         List<Storage> storage,
-        List<Namespaces> namespaces) {
+        List<Namespaces> namespaces,
+        Optional<Remote> remote,
+        Optional<Stranded> stranded) {
     public InstallationFacts {
         storage = List.copyOf(storage);
         namespaces = List.copyOf(namespaces);
@@ -39,12 +44,15 @@ public record InstallationFacts(
      * @param cause why it fails; else empty
      */
     public record Storage(String name, State state, String cause) {
-        /** {@code NOT_ASKED} is a system with a REST API whose address Holdfast was not given. */
+        /** How far the leader gets. */
         public enum State {
             READ,
             LOADING,
             FAILING,
-            NOT_ASKED
+            /** It has a REST API, whose address Holdfast was not given. */
+            NOT_ASKED,
+            /** It has a StorageClass, but the API server does not serve its resources. */
+            NOT_SERVED
         }
     }
 
@@ -63,7 +71,24 @@ public record InstallationFacts(
         }
     }
 
+    /**
+     * The pods that run away from their copies, in namespaces with locality or a policy.
+     *
+     * @param required how many of them have the mode {@code Required}
+     * @param namespaces the first few, sorted
+     */
+    public record Remote(int count, int required, List<String> namespaces) {}
+
+    /**
+     * The pods that wait because the calls of kube-scheduler fail, would start without Holdfast,
+     * and cannot be recreated by the leader.
+     *
+     * @param names the first few, as sorted {@code namespace/name}
+     */
+    public record Stranded(int count, List<String> names) {}
+
     InstallationFacts at(Instant other) {
-        return new InstallationFacts(other, version, webhooks, scheduler, storage, namespaces);
+        return new InstallationFacts(
+                other, version, webhooks, scheduler, storage, namespaces, remote, stranded);
     }
 }

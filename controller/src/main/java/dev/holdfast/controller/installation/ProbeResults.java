@@ -1,7 +1,9 @@
 package dev.holdfast.controller.installation;
 
+import dev.holdfast.cluster.live.WatchedRead;
 import dev.holdfast.kube.ApiErrors;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -16,14 +18,20 @@ public final class ProbeResults implements AutoCloseable {
     private static final Duration PERIOD = Duration.ofSeconds(2);
     private static final Logger LOG = LoggerFactory.getLogger(ProbeResults.class);
 
-    private final StatusConfigMap store;
+    private final WatchedRead<Optional<SchedulerFacts>> stored;
     private final ScheduledExecutorService executor =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("holdfast-probe-results").daemon().factory());
     private volatile SchedulerFacts last;
 
     private ProbeResults(StatusConfigMap store, String scheduler) {
-        this.store = store;
+        this.stored =
+                new WatchedRead<>(
+                        store.client(),
+                        "ConfigMap",
+                        store.namespace(),
+                        StatusConfigMap.NAME,
+                        store::readProbed);
         this.last = SchedulerFacts.unprobed(scheduler);
     }
 
@@ -46,9 +54,7 @@ public final class ProbeResults implements AutoCloseable {
 
     private void read() {
         try {
-            store.readProbed()
-                    .filter(read -> read.name().equals(last.name()))
-                    .ifPresent(this::take);
+            stored.get().filter(read -> read.name().equals(last.name())).ifPresent(this::take);
         } catch (RuntimeException e) {
             LOG.atDebug().log(
                     "cannot read the ConfigMap {}: {}", StatusConfigMap.NAME, ApiErrors.of(e));
@@ -72,5 +78,6 @@ public final class ProbeResults implements AutoCloseable {
     @Override
     public void close() {
         executor.shutdownNow();
+        stored.close();
     }
 }

@@ -24,11 +24,14 @@ public record StatusConfigMap(KubernetesClient client, String namespace) {
 
     /** Returns the facts; empty if there are none, or this version cannot read them. */
     public Optional<InstallationFacts> read() {
+        return Optional.ofNullable(client.configMaps().inNamespace(namespace).withName(NAME).get())
+                .map(map -> map.getData().get(KEY))
+                .flatMap(StatusConfigMap::decode);
+    }
+
+    static Optional<InstallationFacts> decode(String text) {
         try {
-            return Optional.ofNullable(
-                            client.configMaps().inNamespace(namespace).withName(NAME).get())
-                    .map(map -> map.getData().get(KEY))
-                    .map(text -> JSON.readValue(text, InstallationFacts.class));
+            return Optional.ofNullable(JSON.readValue(text, InstallationFacts.class));
         } catch (JacksonException _) {
             return Optional.empty();
         }

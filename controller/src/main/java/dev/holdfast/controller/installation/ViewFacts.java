@@ -11,6 +11,7 @@ import dev.holdfast.controller.installation.InstallationFacts.Storage;
 import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.whatif.RemotePods;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Takes the {@link InstallationFacts} about storage systems and namespaces from the watches. */
+/**
+ * Takes the {@link InstallationFacts} about storage systems, namespaces and pods from the watches.
+ */
 public final class ViewFacts {
     /** Keeps the ConfigMap small in a cluster with thousands of namespaces. */
     private static final int MOST_NAMES = 20;
@@ -36,8 +39,7 @@ public final class ViewFacts {
             ClusterView view, LiveOptions options, List<SourceState> sources) {
         Map<String, Storage> found = new TreeMap<>();
         for (StorageProfile profile : StorageProfiles.builtInRest()) {
-            if (view.storageClasses().stream()
-                    .anyMatch(its -> profile.drivers().contains(its.provisioner()))) {
+            if (hasClass(view, profile)) {
                 found.put(profile.name(), new Storage(profile.name(), Storage.State.NOT_ASKED, ""));
             }
         }
@@ -57,9 +59,20 @@ public final class ViewFacts {
                                     .toList();
                     if (!its.isEmpty()) {
                         found.put(profile.name(), storage(profile.name(), its));
+                    } else if (profile.rest().isEmpty()
+                            && profile.replicates()
+                            && hasClass(view, profile)) {
+                        found.put(
+                                profile.name(),
+                                new Storage(profile.name(), Storage.State.NOT_SERVED, ""));
                     }
                 });
         return List.copyOf(found.values());
+    }
+
+    private static boolean hasClass(ClusterView view, StorageProfile profile) {
+        return view.storageClasses().stream()
+                .anyMatch(its -> profile.drivers().contains(its.provisioner()));
     }
 
     private static Storage storage(String name, List<SourceState> sources) {
@@ -105,6 +118,27 @@ public final class ViewFacts {
         groups.add(group("policies", "", false, withPolicy));
         groups.removeIf(group -> group.count() == 0 && !group.byDefault());
         return groups;
+    }
+
+    /** Counts the pods that run away from their copies. It looks at every pod. */
+    public static Optional<InstallationFacts.Remote> remote(ClusterView view) {
+        Map<String, RemotePods> counts = RemotePods.byNamespace(view);
+        return counts.values().stream()
+                .reduce(RemotePods::plus)
+                .map(sum ->
+                        new InstallationFacts.Remote(
+                                sum.all(),
+                                sum.required(),
+                                counts.keySet().stream().limit(MOST_NAMES).toList()));
+    }
+
+    /** Returns the facts about these pods, which are sorted. */
+    public static Optional<InstallationFacts.Stranded> stranded(List<String> pods) {
+        return pods.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new InstallationFacts.Stranded(
+                                pods.size(), pods.stream().limit(MOST_NAMES).toList()));
     }
 
     private static Namespaces group(

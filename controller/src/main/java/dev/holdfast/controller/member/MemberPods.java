@@ -82,14 +82,17 @@ final class MemberPods implements MemberReconciler.Writes {
 
     @Override
     public void replace(PodState pod) {
+        recreate(pod, "the nodes that it was pinned to are outdated");
+    }
+
+    /** Deletes a pod that has no node, so that its controller recreates it. */
+    void recreate(PodState pod, String because) {
         try {
             @Nullable Pod read = read(pod);
             if (read == null || read.getSpec().getNodeName() != null) {
                 return;
             }
-            LOG.atInfo()
-                    .addKeyValue("pod", pod.key())
-                    .log("the nodes that it was pinned to are outdated; it is recreated");
+            LOG.atInfo().addKeyValue("pod", pod.key()).log("{}; it is recreated", because);
             client.resource(read).lockResourceVersion().delete();
         } catch (KubernetesClientException e) {
             failed("replace", pod, e);

@@ -3,6 +3,7 @@ package dev.holdfast.controller.metrics;
 import dev.holdfast.controller.LeaderTask;
 import dev.holdfast.status.DataDistance;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.whatif.RemotePods;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
@@ -11,6 +12,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * How many pods are beside their data, by namespace. Only the leader has it, and counts at each
@@ -32,9 +34,17 @@ public final class LocalityGauge implements LeaderTask, MultiCollector {
 
     @Override
     public MetricSnapshots collect() {
+        ClusterView view = latest;
+        Map<String, RemotePods> remote = RemotePods.byNamespace(view);
         List<GaugeSnapshot.GaugeDataPointSnapshot> series = new ArrayList<>();
-        DataDistance.byNamespace(latest)
+        List<GaugeSnapshot.GaugeDataPointSnapshot> required = new ArrayList<>();
+        DataDistance.byNamespace(view)
                 .forEach((namespace, counts) -> {
+                    required.add(
+                            new GaugeSnapshot.GaugeDataPointSnapshot(
+                                    remote.getOrDefault(namespace, RemotePods.NONE).required(),
+                                    Labels.of("database_namespace", namespace),
+                                    null));
                     for (DataDistance distance : DataDistance.values()) {
                         Labels labels =
                                 Labels.of(
@@ -54,6 +64,11 @@ public final class LocalityGauge implements LeaderTask, MultiCollector {
                                 new MetricMetadata(
                                         "holdfast_locality_pods",
                                         "Pods that are beside a current copy of their volumes, in the zone of one, or remote"),
-                                series));
+                                series),
+                        new GaugeSnapshot(
+                                new MetricMetadata(
+                                        "holdfast_locality_required_remote_pods",
+                                        "Pods with the locality Required that run on a node without a current copy"),
+                                required));
     }
 }

@@ -47,6 +47,8 @@ public final class MovesBack extends Reconciler {
     /** The API server was asked in this round. That ends it, which bounds the requests. */
     private boolean asked;
 
+    private @Nullable Schedulers lastSchedulers;
+
     MovesBack(
             MoveApi api,
             MoveNotes notes,
@@ -126,6 +128,16 @@ public final class MovesBack extends Reconciler {
         policies.keySet().forEach(notes::remove);
         policies.clear();
         metrics.clear();
+    }
+
+    /** No change of the view tells that the scheduler asks Holdfast again. */
+    @Override
+    protected void beforeRound(ClusterView view) {
+        Schedulers now = schedulers.get();
+        if (!now.equals(lastSchedulers)) {
+            lastSchedulers = now;
+            policies.keySet().forEach(this::enqueue);
+        }
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.holdfast.controller.probe;
 import dev.holdfast.controller.placeholder.IdlePods;
 import dev.holdfast.controller.placeholder.PlaceholderSettings;
 import dev.holdfast.controller.webhook.WebhookKey;
+import dev.holdfast.kube.ApiErrors;
 import dev.holdfast.kube.ClusterClient;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.Printable;
@@ -17,6 +18,7 @@ import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.TolerationBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +30,7 @@ public final class ApiServerProbePods implements ProbePods {
     private static final String NAME = "holdfast-probe";
 
     private static final int LONGEST_MESSAGE = 500;
+    private static final Quantity NONE = new Quantity("0");
 
     private final KubernetesClient client;
     private final String namespace;
@@ -42,15 +45,27 @@ public final class ApiServerProbePods implements ProbePods {
     @Override
     public void create(String scheduler, List<String> nodes) {
         delete();
-        Map<String, Quantity> marker = Map.of(WellKnown.MEMBER, new Quantity("0"));
+        try {
+            // A ResourceQuota refuses a pod that does not name what it counts.
+            create(scheduler, nodes, Map.of(WellKnown.MEMBER, NONE, "cpu", NONE, "memory", NONE));
+        } catch (KubernetesClientException e) {
+            if (!ApiErrors.isForbidden(e)) {
+                throw e;
+            }
+            // A LimitRange with a minimum refuses zero, and gives its defaults to this one.
+            create(scheduler, nodes, Map.of(WellKnown.MEMBER, NONE));
+        }
+    }
+
+    private void create(String scheduler, List<String> nodes, Map<String, Quantity> resources) {
         Pod pod =
                 IdlePods.builder(
                                 client.scheduling().v1().priorityClasses().withName(NAME).require(),
                                 IdlePods.container(
                                                 "probe",
                                                 PlaceholderSettings.DEFAULT.image(),
-                                                marker,
-                                                marker)
+                                                resources,
+                                                resources)
                                         .withImagePullPolicy("Never")
                                         .build(),
                                 IdlePods.choosesUser(client))

@@ -3,17 +3,22 @@ package dev.holdfast.controller.probe;
 import dev.holdfast.controller.LeaderTask;
 import dev.holdfast.controller.LeaderTask.Changed;
 import dev.holdfast.controller.installation.SchedulerFacts;
+import dev.holdfast.fit.NodeFit;
 import dev.holdfast.kube.ApiErrors;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Schedulers.State;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -45,6 +50,10 @@ public final class SchedulerProbe implements LeaderTask {
     /** One would do, unless it has as many pods as it can take. */
     private static final int NODES = 10;
 
+    /** Requests are in thousandths. */
+    private static final PodNeeds ONLY_A_PLACE =
+            new PodNeeds(Map.of("pods", 1000L), List.of(), List.of(), false);
+
     private static final Logger LOG = LoggerFactory.getLogger(SchedulerProbe.class);
 
     private final ProbePods pods;
@@ -61,6 +70,7 @@ public final class SchedulerProbe implements LeaderTask {
     private Instant looked = Instant.EPOCH;
     private Optional<Instant> firstError = Optional.empty();
     private boolean running;
+    private int probes;
 
     /**
      * @param stored gives the result of the leader before
@@ -149,7 +159,7 @@ public final class SchedulerProbe implements LeaderTask {
     }
 
     private void start(ClusterView view, Instant now) {
-        List<String> nodes = view.nodes().stream().limit(NODES).map(NodeState::name).toList();
+        List<String> nodes = nextNodes(view);
         if (nodes.isEmpty()) {
             return;
         }
@@ -157,6 +167,20 @@ public final class SchedulerProbe implements LeaderTask {
         firstError = Optional.empty();
         pods.create(facts().name(), nodes);
         running = true;
+    }
+
+    /**
+     * The view may lack pods, so a node that seems to have room may be full. Each probe takes other
+     * nodes for that reason.
+     */
+    private List<String> nextNodes(ClusterView view) {
+        NodeFit fit = new NodeFit(view);
+        PodState probe = PodState.pending("", "").with(pod -> pod.needs = ONLY_A_PLACE);
+        List<NodeState> roomy =
+                view.nodes().stream().filter(node -> fit.hasRoom(probe, node)).toList();
+        List<NodeState> nodes = new ArrayList<>(roomy.isEmpty() ? view.nodes() : roomy);
+        Collections.rotate(nodes, -NODES * probes++);
+        return nodes.stream().limit(NODES).map(NodeState::name).sorted().toList();
     }
 
     private void look(Instant now) {

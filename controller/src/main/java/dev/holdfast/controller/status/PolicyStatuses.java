@@ -18,6 +18,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -78,6 +79,7 @@ public final class PolicyStatuses extends Reconciler {
     private final Map<String, Readiness> hooks = new HashMap<>();
 
     private long nextHookCheck;
+    private Instant lastRound = Instant.EPOCH;
 
     /** By the view of this round. */
     private StatusAssessment assessment = new StatusAssessment(ClusterView.EMPTY, Instant.EPOCH);
@@ -225,6 +227,12 @@ public final class PolicyStatuses extends Reconciler {
     @Override
     protected void beforeRound(ClusterView view) {
         moves.takeUnread().forEach(this::enqueue);
+        Instant time = clock.instant();
+        // The clock has jumped, or the machine has slept. Either way every status looks old.
+        if (isOld(lastRound, time)) {
+            known.keySet().forEach(this::enqueue);
+        }
+        lastRound = time;
         if (nanos.getAsLong() - nextHookCheck >= 0) {
             nextHookCheck = nanos.getAsLong() + hooks.size() * HOOK_CHECK_PER_POLICY.toNanos();
             Schedulers now = schedulers.get();
@@ -329,7 +337,7 @@ public final class PolicyStatuses extends Reconciler {
         String key = id.namespace() + "/" + id.name();
         long now = nanos.getAsLong();
         @Nullable Known last = known.get(key);
-        if (before.isPresent() && (last == null || !last.isOld(now))) {
+        if (before.filter(this::looksRecent).isPresent() && (last == null || !last.isOld(now))) {
             PolicyStatus stands = before.get();
             long since = last == null ? now : last.writtenAt;
             Duration wait = REWORDED.minusNanos(now - since);
@@ -347,6 +355,25 @@ public final class PolicyStatuses extends Reconciler {
         objects.write(id.namespace(), id.name(), status, before.flatMap(PolicyStatus::checkedAt));
         known.put(key, new Known(policy, status, now));
         return Optional.empty();
+    }
+
+    /**
+     * Users judge a status by its own time, which is that of an earlier leader, or from before a
+     * jump of the clock.
+     */
+    private boolean looksRecent(PolicyStatus status) {
+        try {
+            return status.checkedAt()
+                    .map(Instant::parse)
+                    .filter(time -> !isOld(time, clock.instant()))
+                    .isPresent();
+        } catch (DateTimeParseException _) {
+            return false;
+        }
+    }
+
+    private static boolean isOld(Instant time, Instant now) {
+        return Duration.between(time, now).abs().compareTo(RENEWED) > 0;
     }
 
     /** They come in a moment, with a change of the view. Until then a yes might be wrong. */

@@ -1,21 +1,20 @@
 package dev.holdfast.controller.status;
 
 import dev.holdfast.controller.WebhookCoverage;
+import dev.holdfast.placement.UnpreparedMembers;
 import dev.holdfast.policy.PolicyStatus.Condition;
 import dev.holdfast.policy.PolicyStatus.Condition.Status;
-import dev.holdfast.policy.WellKnown;
-import dev.holdfast.status.Wording;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
 import dev.holdfast.view.Schedulers;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The conditions that say whether Holdfast has a say about the pods of a policy. What an instance
@@ -112,7 +111,7 @@ record Readiness(Optional<WebhookCoverage.State> coverage, Schedulers schedulers
                             .formatted(
                                     members.isEnforced()
                                             ? "new members wait"
-                                            : "new members are placed without Holdfast, and those that are Pending already wait until you delete them",
+                                            : "new members are placed without Holdfast, and those that are Pending already are recreated where that is possible",
                                     schedulers.cause()));
         } else if (missing) {
             String effect =
@@ -150,47 +149,18 @@ record Readiness(Optional<WebhookCoverage.State> coverage, Schedulers schedulers
             conditions.add(PREPARED, Status.True, "AllPrepared", "");
             return;
         }
-        List<String> problems = new ArrayList<>();
-        byScheduler.forEach((scheduler, pods) -> problems.add(unprepared(scheduler, pods)));
-        boolean stranger = byScheduler.keySet().stream().anyMatch(this::isStranger);
+        List<UnpreparedMembers> unprepared =
+                byScheduler.entrySet().stream()
+                        .map(each ->
+                                new UnpreparedMembers(schedulers, each.getKey(), each.getValue()))
+                        .toList();
         conditions.add(
                 PREPARED,
                 Status.False,
-                stranger ? "OtherScheduler" : "NotRequested",
-                String.join("; ", problems));
-    }
-
-    /** Whether a new pod that names this scheduler would not be prepared either. */
-    private boolean isStranger(String scheduler) {
-        return !schedulers.asking().contains(scheduler) && !schedulers.replaces(scheduler);
-    }
-
-    private String unprepared(String scheduler, Set<String> pods) {
-        String them = pods.size() == 1 ? "it" : "them";
-        String problem =
-                "the scheduler %s does not ask Holdfast where to run %s. "
-                        .formatted(scheduler, Wording.names(pods));
-        String again =
-                pods.size() == 1
-                        ? "Delete it, so that its controller recreates it"
-                        : "Delete them one by one, so that their controller recreates them";
-        if (schedulers.replaces(scheduler)) {
-            return problem + again + " for " + schedulers.own();
-        }
-        if (schedulers.asking().contains(scheduler)) {
-            return problem
-                    + "It asks only about pods with the resource %s. %s; if that does not help,"
-                            .formatted(WellKnown.MEMBER, again)
-                    + " request \"0\" of it in the pod template";
-        }
-        String replace =
-                schedulers.own().isEmpty()
-                        ? ""
-                        : ", or add the name to admission.replaceSchedulers";
-        return problem
-                + "Take schedulerName out of the pod template%s, and recreate %s."
-                        .formatted(replace, them)
-                + " If that scheduler does call Holdfast, add its name to extender.schedulers";
+                unprepared.stream().anyMatch(UnpreparedMembers::haveOtherScheduler)
+                        ? "OtherScheduler"
+                        : "NotRequested",
+                unprepared.stream().map(UnpreparedMembers::text).collect(Collectors.joining("; ")));
     }
 
     /** Whether the database may be created. So it says nothing about members, or about safety. */

@@ -1,6 +1,9 @@
 package dev.holdfast.controller.webhook;
 
+import dev.holdfast.cluster.live.ChangeWatch;
 import dev.holdfast.controller.WebhookRefusal;
+import dev.holdfast.kube.ApiResource;
+import dev.holdfast.kube.ListRequest;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -18,6 +21,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -195,5 +199,28 @@ final class ConfigurationObjects {
         return encoded == null
                 ? ""
                 : new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
+    }
+
+    /**
+     * Returns a watch of the two configurations that the installation makes. The client stays the
+     * caller's.
+     */
+    static ChangeWatch watch(KubernetesClient client) {
+        return new ChangeWatch(
+                client,
+                List.of(
+                        named("MutatingWebhookConfiguration", FIRST),
+                        named("ValidatingWebhookConfiguration", ValidatingEntries.NAME)));
+    }
+
+    private static ListRequest named(String kind, String name) {
+        ApiResource resource =
+                new ApiResource(
+                        "admissionregistration.k8s.io",
+                        "v1",
+                        kind.toLowerCase(Locale.ROOT) + "s",
+                        kind,
+                        false);
+        return ListRequest.of(resource, "").where("metadata.name=" + name);
     }
 }

@@ -65,6 +65,11 @@ public record InstalledLocality(List<Change> settings, Optional<String> namespac
         return new InstalledLocality(settings, namespace, false);
     }
 
+    /** Whether the leader has written that the cluster's own kube-scheduler is to call Holdfast. */
+    public boolean usesClusterScheduler() {
+        return settings.stream().anyMatch(Change.SchedulerPut.class::isInstance);
+    }
+
     /** What the probes have shown of the cluster's own kube-scheduler. */
     public Schedulers.State schedulerState() {
         return settings.stream()

@@ -1,5 +1,6 @@
 package dev.holdfast.controller.webhook;
 
+import dev.holdfast.cluster.live.ChangeWatch;
 import dev.holdfast.controller.LeaderTask;
 import dev.holdfast.controller.WebhookCoverage;
 import dev.holdfast.controller.WebhookRefusal;
@@ -58,7 +59,7 @@ public final class WebhookConfigurations implements LeaderTask {
 
     private final ConfigurationObjects objects;
     private final ValidatingEntries validating;
-    private final Optional<ConfigurationWatch> watch;
+    private final Optional<ChangeWatch> watch;
     private final WebhookSettings settings;
     private final Supplier<Optional<WebhookAccess>> access;
     private final LongSupplier nanos;
@@ -97,7 +98,7 @@ public final class WebhookConfigurations implements LeaderTask {
 
     WebhookConfigurations(
             ConfigurationObjects objects,
-            Optional<ConfigurationWatch> watch,
+            Optional<ChangeWatch> watch,
             WebhookSettings settings,
             Supplier<Optional<WebhookAccess>> access,
             LongSupplier nanos) {
@@ -122,7 +123,7 @@ public final class WebhookConfigurations implements LeaderTask {
             Supplier<Optional<WebhookAccess>> access) {
         return new WebhookConfigurations(
                 new ConfigurationObjects(client, System::nanoTime),
-                Optional.of(new ConfigurationWatch(client)),
+                Optional.of(ConfigurationObjects.watch(client)),
                 settings,
                 access,
                 System::nanoTime);
@@ -226,7 +227,7 @@ public final class WebhookConfigurations implements LeaderTask {
     @Override
     public void follow(ClusterView view) {
         validating.forget();
-        watch.ifPresent(ConfigurationWatch::stop);
+        watch.ifPresent(ChangeWatch::stop);
         decided = false;
         followedAt = nanos.getAsLong();
         last = Optional.empty();
@@ -283,7 +284,7 @@ public final class WebhookConfigurations implements LeaderTask {
         quietAt = nanos.getAsLong();
         return made != null
                 && made.parts.size() == 1
-                && watch.filter(ConfigurationWatch::isQuiet).isPresent();
+                && watch.filter(ChangeWatch::isQuiet).isPresent();
     }
 
     /** The newest version of each policy that can be read, in the order of their keys. */

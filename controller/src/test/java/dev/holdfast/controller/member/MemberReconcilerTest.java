@@ -352,10 +352,10 @@ final class MemberReconcilerTest {
             lead(ClusterView.EMPTY, changed(pinned("n-a", "n-b"), pod -> pod.uid = uid));
             seconds.addAndGet(MemberReconciler.GAP.toSeconds());
         }
-        assertThat(written).hasSize(Repinning.MAX_PODS);
+        assertThat(written).hasSize(DeletionLimit.MAX_PODS);
 
         lead(ClusterView.EMPTY, pinned("n-a", "n-c"));
-        assertThat(written).as("after another copy").hasSize(Repinning.MAX_PODS + 1);
+        assertThat(written).as("after another copy").hasSize(DeletionLimit.MAX_PODS + 1);
     }
 
     private static ClusterView changed(ClusterView view, Consumer<PodState.Fields> change) {

@@ -7,6 +7,7 @@ import dev.holdfast.move.Move;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.NodeState;
+import dev.holdfast.view.Schedulers;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -326,5 +327,18 @@ class MovesBackTest {
 
         assertThat(story.holds()).as(story.note().message()).isTrue();
         assertThat(story.evictions).hasSize(1);
+    }
+
+    @Test
+    void movesGoOnWhenTheSchedulerAsksAgain() {
+        story.schedulers = story.schedulers.in(Schedulers.State.NOT_ASKING);
+        crowded(ON);
+        story.run(HOUR);
+        assertThat(reason()).isEqualTo("NotEnforced");
+
+        story.schedulers = story.schedulers.in(Schedulers.State.ASKING);
+        story.run(60);
+
+        assertThat(story.holds()).isTrue();
     }
 }

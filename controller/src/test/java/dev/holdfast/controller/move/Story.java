@@ -60,6 +60,7 @@ final class Story implements MoveApi {
     SimpleMeterRegistry registry = new SimpleMeterRegistry();
     ClusterView view = ClusterView.EMPTY;
     long seconds;
+    Schedulers schedulers = Schedulers.of("");
     int requests;
     boolean drains;
     boolean rollsOut;
@@ -96,7 +97,7 @@ final class Story implements MoveApi {
                 notes,
                 (_, _, missed, note) -> events.add((missed ? "missed: " : "") + note),
                 registry,
-                () -> Schedulers.of(""),
+                () -> schedulers,
                 () -> true,
                 () -> seconds * 1_000_000_000,
                 this::now);

@@ -6,12 +6,17 @@ import dev.holdfast.controller.LeaderTask;
 import dev.holdfast.controller.installation.SchedulerFacts;
 import dev.holdfast.controller.probe.ProbePods.Outcome;
 import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
 import dev.holdfast.view.Schedulers.State;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,13 +36,15 @@ final class SchedulerProbeTest {
         boolean forbidden;
         boolean exists;
         int created;
+        final Set<String> tried = new HashSet<>();
 
         @Override
         public void create(String scheduler, List<String> nodes) {
             if (forbidden) {
                 throw new KubernetesClientException("exceeded quota");
             }
-            assertThat(nodes).containsExactly("a1", "b1");
+            assertThat(nodes).isNotEmpty().hasSizeLessThanOrEqualTo(10);
+            tried.addAll(nodes);
             exists = true;
             created++;
         }
@@ -154,5 +161,26 @@ final class SchedulerProbeTest {
         lead(2);
 
         assertThat(probe.stateSince(asked)).contains(State.NOT_ASKING);
+    }
+
+    @Test
+    void probesTakeAllNodesWithRoomInTurn() {
+        IntStream.range(0, 23).forEach(i -> cluster.nodes("c" + i));
+        cluster.put(
+                new Change.NodePut(
+                        new NodeState(
+                                "a1",
+                                Map.of(),
+                                true,
+                                0,
+                                true,
+                                List.of(),
+                                Map.of("pods", 0L),
+                                List.of())));
+        pods.outcome = Outcome.HELD;
+
+        lead(90);
+
+        assertThat(pods.tried).hasSize(24).doesNotContain("a1");
     }
 }

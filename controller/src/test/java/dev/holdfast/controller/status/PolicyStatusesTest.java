@@ -11,12 +11,15 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PendingPolicy;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the status says, and when it is written. */
 final class PolicyStatusesTest extends StatusScene {
@@ -215,5 +218,22 @@ final class PolicyStatusesTest extends StatusScene {
 
         assertThat(store.written.getLast().why()).contains("the selector matches no pod");
         assertThat(store.written.getLast().safe()).contains("NO");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void afterAJumpInTimeAnUnchangedStatusIsRenewedAtOnce(boolean newLeader) {
+        lead(withMembers("n-a", "n-b", "n-c"));
+        if (newLeader) {
+            statuses.follow(last);
+        }
+
+        jump = Duration.ofDays(400);
+        seconds.set(10);
+        statuses.lead(last);
+
+        assertThat(store.written)
+                .extracting(status -> status.checkedAt().orElseThrow())
+                .containsExactly("2026-01-02T03:04:05Z", "2027-02-06T03:04:15Z");
     }
 }

@@ -15,6 +15,7 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Schedulers;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,6 +32,10 @@ abstract class StatusScene {
     static final ObjectId ID = new ObjectId("holdfast.dev", "DataPlacementPolicy", "db", "db");
 
     final AtomicLong seconds = new AtomicLong();
+
+    /** What the wall clock has gained on the process's own. */
+    Duration jump = Duration.ZERO;
+
     final Map<ObjectId, List<Problem>> refused = new HashMap<>();
     final FakeStore store = new FakeStore();
     WebhookCoverage coverage = WebhookCoverage.COVERED;
@@ -44,7 +49,7 @@ abstract class StatusScene {
                     this::tell,
                     () -> true,
                     () -> seconds.get() * 1_000_000_000,
-                    () -> START.plusSeconds(seconds.get()));
+                    () -> START.plusSeconds(seconds.get()).plus(jump));
     final List<String> events = new ArrayList<>();
     boolean mayTell = true;
     ClusterView last = ClusterView.EMPTY;

@@ -2,6 +2,7 @@ package dev.holdfast.controller.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.cluster.live.ChangeWatch;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.kube.ClusterClient;
 import dev.holdfast.policy.DataPlacementPolicy;
@@ -177,7 +178,7 @@ final class WebhookConfigurationsKT extends RunningLeader {
 
     @Test
     void theWatchTellsAChangeWithThePermissionsOfTheInstallation() {
-        ConfigurationWatch watch = new ConfigurationWatch(client);
+        ChangeWatch watch = ConfigurationObjects.watch(client);
         try {
             for (String object :
                     List.of(
@@ -202,7 +203,7 @@ final class WebhookConfigurationsKT extends RunningLeader {
         try (KubernetesClient stranger =
                 ClusterClient.of(
                         Config.fromKubeconfig(cluster.kubeconfigFor("stranger").toFile()))) {
-            ConfigurationWatch watch = new ConfigurationWatch(stranger);
+            ChangeWatch watch = ConfigurationObjects.watch(stranger);
             try {
                 cluster.await(
                         () -> {

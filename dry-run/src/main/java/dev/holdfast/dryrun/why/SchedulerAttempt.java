@@ -1,5 +1,6 @@
 package dev.holdfast.dryrun.why;
 
+import dev.holdfast.placement.UnpreparedMembers;
 import dev.holdfast.policy.document.Printable;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.ToDo;
@@ -21,12 +22,14 @@ import java.util.regex.Pattern;
  * @param error its message if it gave up with an error, such as a failed call to the extender
  * @param concernsHoldfast whether the scheduler is supposed to ask Holdfast about this pod
  * @param state whether the cluster's own kube-scheduler is known to ask Holdfast
+ * @param unprepared present if the pod is a member that the pod webhook has missed
  */
 public record SchedulerAttempt(
         Optional<String> unschedulable,
         Optional<String> error,
         boolean concernsHoldfast,
-        Schedulers.State state) {
+        Schedulers.State state,
+        Optional<UnpreparedMembers> unprepared) {
     private static final Pattern CODE = Pattern.compile("HF[0-9]{4}");
 
     static SchedulerAttempt of(ClusterView view, PodState pod, Instant now) {
@@ -38,7 +41,8 @@ public record SchedulerAttempt(
                 said(pod.unschedulable()),
                 said(pod.schedulerError()).filter(_ -> pod.isPending() && !explained),
                 pod.marked() || Schedulers.usualIn(view).isOwn(pod.scheduler()),
-                view.schedulerState());
+                view.schedulerState(),
+                UnpreparedMembers.of(view, pod));
     }
 
     private static Optional<String> said(String text) {
@@ -63,6 +67,8 @@ public record SchedulerAttempt(
             sentences.add(
                     "kube-scheduler does not ask Holdfast now, so only the rules of Kubernetes decide. holdfast status says what to do.");
         }
+        unprepared.ifPresent(missed ->
+                sentences.add("Holdfast has not prepared this member: " + missed.text() + "."));
         return sentences;
     }
 

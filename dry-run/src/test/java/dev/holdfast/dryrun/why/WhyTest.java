@@ -19,6 +19,7 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.Schedulers;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -377,5 +378,27 @@ final class WhyTest {
                 .contains("kube-scheduler says: tls: unknown certificate", "holdfast status")
                 .doesNotContain("\u001b");
         assertThat(WhyJson.of(answer).schedulerError()).isPresent();
+    }
+
+    @Test
+    void aMemberThatMissedTheWebhookIsToBeDeletedAsItsPolicySays() {
+        SmallCluster cluster =
+                thirdMember()
+                        .change(
+                                "db-2",
+                                pod -> {
+                                    pod.labels = new HashMap<>(pod.labels);
+                                    pod.labels.put(WellKnown.POLICY, "db");
+                                    pod.marked = false;
+                                    pod.scheduler = Schedulers.DEFAULT;
+                                });
+        assertThat(why(cluster, "db-2").attempt().sentences())
+                .singleElement()
+                .asString()
+                .contains(
+                        "default-scheduler does not ask Holdfast where to run db-2. Delete it, so that its controller recreates it");
+
+        cluster.change("db-2", pod -> pod.marked = true);
+        assertThat(why(cluster, "db-2").attempt().sentences()).isEmpty();
     }
 }

@@ -23,6 +23,8 @@ import dev.holdfast.harness.SchedulerOptions;
 import dev.holdfast.harness.StatefulSetSpec;
 import dev.holdfast.harness.longhorn.LonghornObjects;
 import dev.holdfast.policy.WellKnown;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,6 +59,15 @@ class ClusterSchedulerKT {
     /** A probe may have to wait for 30 s, and takes ten more to call a failure lasting. */
     private static final Duration PROBED = Duration.ofSeconds(90);
 
+    /** It brings its mark along, and nobody would recreate it. */
+    private static final String BARE_POD =
+            """
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: bare}
+            spec: {containers: [{name: c, image: c, resources: {limits: {holdfast.dev/member: "0"}}}]}
+            """;
+
     private final Cluster cluster;
     private final Path folder;
     private final Helm helm;
@@ -82,7 +93,15 @@ class ClusterSchedulerKT {
                 "-n",
                 HOME,
                 "--create-namespace",
-                "--set=scheduler.enabled=false");
+                "--set=scheduler.enabled=false",
+                "--set=moveToCopies.schedule=0 0 29 2 *");
+        kubectl(
+                "create",
+                "quota",
+                "platform",
+                "-n",
+                HOME,
+                "--hard=requests.cpu=4,requests.memory=8Gi,limits.memory=8Gi");
         kubectl("label", "namespace", HOME, "pod-security.kubernetes.io/enforce=restricted");
         this.holdfast = Installed.asDeployed(cluster);
     }
@@ -163,11 +182,30 @@ class ClusterSchedulerKT {
     void whileTheCallsFailPreferredPodsStartAndRequiredOnesWait() {
         String database = holdfast.namespaceWithRole(Holdfast.ONE_EACH);
         routeExtenderTo("page");
+
+        StatefulSet early = create(preferred);
         StatefulSet waiting = create(required);
         String pod = waiting.getMetadata().getName() + "-0";
 
+        cluster.await(
+                () ->
+                        cluster.in(preferred).pods().stream()
+                                .anyMatch(its ->
+                                        its.getMetadata()
+                                                        .getName()
+                                                        .equals(
+                                                                early.getMetadata().getName()
+                                                                        + "-0")
+                                                && its.getSpec().getNodeName() != null),
+                Duration.ofMinutes(1),
+                "the Preferred pod that was marked too early starts");
         JsonNode status = awaitScheduler("CallsFail", ExitCode.NO);
         assertThat(check(status, "scheduler").path("text").asString()).contains("/extender/filter");
+
+        cluster.in(preferred).apply(BARE_POD);
+        cluster.await(
+                () -> holdfast.run("status").out().contains(preferred + "/bare"),
+                "status names the pod without a controller");
         holdfast.awaitCondition(database, "Ready", false);
         holdfast.awaitStatus(database, "CallsFail");
         cluster.await(
@@ -186,6 +224,10 @@ class ClusterSchedulerKT {
         awaitScheduler("Asks", ExitCode.OK);
         assertThat(cluster.awaitPlacement(waiting).values()).containsExactly(nodes.getFirst());
         assertThat(cluster.awaitPlacement(later).values()).containsExactly(nodes.getFirst());
+        assertThat(holdfast.pods())
+                .allSatisfy(instance ->
+                        assertThat(instance.metrics("probes"))
+                                .contains("\nholdfast_scheduler_probe_age_seconds "));
         holdfast.awaitCondition(database, "Ready", true);
     }
 
@@ -278,6 +320,208 @@ class ClusterSchedulerKT {
 
     @Test
     @Order(8)
+    void theCronJobBringsBackThePodsThatHoldfastHasMissed() {
+        // Those of the earlier tests.
+        for (String namespace : List.of(preferred, required)) {
+            cluster.in(namespace)
+                    .kubectl("delete", "statefulsets,pods", "--all", "--wait=false")
+                    .orThrow();
+        }
+        StatefulSet moved = create(preferred);
+        assertThat(cluster.awaitPlacement(moved).values()).containsExactly(nodes.getFirst());
+        holdfast.kill();
+        kubectl("cordon", nodes.getFirst());
+        List<StatefulSet> missed = List.of(create(preferred), create(required));
+        StatefulSet optedOut = create(preferred);
+        Stream.concat(missed.stream(), Stream.of(optedOut)).forEach(cluster::awaitPlacement);
+        deployOptedOut();
+        kubectl("uncordon", nodes.getFirst());
+        kubectl(
+                "annotate",
+                "-n",
+                preferred,
+                "statefulset/" + optedOut.getMetadata().getName(),
+                WellKnown.MOVE_TO_COPIES + "=false");
+        moveCopy(moved, nodes.getLast());
+        // What a change from Holdfast's own kube-scheduler leaves behind.
+        cluster.in(HOME)
+                .apply(
+                        """
+                        apiVersion: coordination.k8s.io/v1
+                        kind: Lease
+                        metadata: {name: holdfast-scheduler}
+                        spec: {holderIdentity: gone, leaseDurationSeconds: 15, renewTime: "2026-01-01T00:00:00.000000Z"}
+                        """);
+        restoreServiceAndSecret();
+        holdfast.start(2);
+        cluster.await(
+                () ->
+                        holdfast.run("status")
+                                .out()
+                                .contains("Away from their copies: 5 pods, 1 with Required"),
+                "status counts them");
+        awaitScheduler("Asks", ExitCode.OK);
+        assertThat(holdfast.metric("holdfast_locality_required_remote_pods")).isOne();
+        assertThat(holdfast.run("move", "--to-copies", "-A", "--dry-run").out())
+                .doesNotContain("Skipped");
+
+        Run first = runCronJob();
+
+        assertThat(first.out())
+                .as(first.err())
+                .contains("Done: 3 of 3 pods", WellKnown.MOVE_TO_COPIES);
+        assertThat(first.err()).isEmpty();
+        assertThat(first.exitCode()).isZero();
+        assertThat(missed)
+                .allSatisfy(set ->
+                        assertThat(cluster.awaitPlacement(set).values())
+                                .containsExactly(nodes.getFirst()));
+        assertThat(cluster.awaitPlacement(moved).values()).containsExactly(nodes.getLast());
+        String uids =
+                kubectl("get", "pods", "-A", "-l", "app", "-o=jsonpath={.items[*].metadata.uid}");
+
+        Run second = runCronJob();
+
+        assertThat(second.out()).startsWith("No pod is restarted.");
+        assertThat(second.exitCode()).isZero();
+        assertThat(
+                        kubectl(
+                                "get",
+                                "pods",
+                                "-A",
+                                "-l",
+                                "app",
+                                "-o=jsonpath={.items[*].metadata.uid}"))
+                .isEqualTo(uids);
+    }
+
+    private void deployOptedOut() {
+        cluster.apply(
+                Longhorn.volume(
+                        preferred + "blog",
+                        preferred,
+                        "blog",
+                        Map.of(nodes.getFirst(), Longhorn.Replica.CURRENT)));
+        cluster.in(preferred)
+                .apply(
+                        """
+                        apiVersion: apps/v1
+                        kind: Deployment
+                        metadata: {name: blog, annotations: {holdfast.dev/move-to-copies: "false"}}
+                        spec:
+                          selector: {matchLabels: {app: blog}}
+                          template:
+                            metadata: {labels: {app: blog}}
+                            spec: {containers: [{name: c, image: c}], volumes: [{name: data, persistentVolumeClaim: {claimName: blog}}]}
+                        """);
+        cluster.in(preferred).kubectl("rollout", "status", "deployment/blog").orThrow();
+    }
+
+    /** As the manual says for a new installation. kube-scheduler keeps its file. */
+    private void restoreServiceAndSecret() {
+        String address =
+                kubectl("get", "service", HOME, "-n", HOME, "-o=jsonpath={.spec.clusterIP}");
+        String secret = kubectl("get", "secret", ExtenderSecret.NAME, "-n", HOME, "-o=yaml");
+        kubectl("delete", "-n", HOME, "service/" + HOME, "secret/" + ExtenderSecret.NAME);
+        cluster.kubectlOn(secret, "create").orThrow();
+        helm.run(
+                "upgrade",
+                HOME,
+                Manifests.CHART,
+                "-n",
+                HOME,
+                "--reuse-values",
+                "--set=service.clusterIP=" + address);
+    }
+
+    private void moveCopy(StatefulSet set, String node) {
+        String namespace = set.getMetadata().getNamespace();
+        String volume = namespace + set.getMetadata().getName();
+        cluster.apply(
+                Longhorn.volume(
+                        volume,
+                        namespace,
+                        "data-" + set.getMetadata().getName() + "-0",
+                        Map.of(
+                                nodes.getFirst(),
+                                Longhorn.Replica.FAILED,
+                                node,
+                                Longhorn.Replica.CURRENT)));
+    }
+
+    /**
+     * Runs the arguments of the CronJob under its account, once the API server has admitted its
+     * pod.
+     */
+    private Run runCronJob() {
+        PodTemplateSpec pod =
+                cluster.client()
+                        .batch()
+                        .v1()
+                        .cronjobs()
+                        .inNamespace(HOME)
+                        .withName("holdfast-move")
+                        .require()
+                        .getSpec()
+                        .getJobTemplate()
+                        .getSpec()
+                        .getTemplate();
+        cluster.client()
+                .pods()
+                .inNamespace(HOME)
+                .resource(
+                        new PodBuilder()
+                                .withNewMetadata()
+                                .withName("move")
+                                .endMetadata()
+                                .withSpec(pod.getSpec())
+                                .build())
+                .dryRun()
+                .create();
+        Path account =
+                cluster.kubeconfigFor(
+                        "system:serviceaccount:"
+                                + HOME
+                                + ":"
+                                + pod.getSpec().getServiceAccountName());
+        return Run.of(
+                Stream.concat(
+                                pod.getSpec().getContainers().getFirst().getArgs().stream(),
+                                Stream.of("--kubeconfig=" + account))
+                        .toArray(String[]::new));
+    }
+
+    @Test
+    @Order(9)
+    void tenantsCannotUseThePriorityOfTheProbeAndStatusSeesLonghornsFaults() {
+        assertThat(
+                        cluster.in(preferred)
+                                .kubectl(
+                                        "run",
+                                        "rude",
+                                        "--image=c",
+                                        "--dry-run=server",
+                                        "--overrides={\"spec\": {\"priorityClassName\": \"holdfast-probe\"}}")
+                                .errors())
+                .contains("only for Holdfast's own probe");
+
+        String storage = cluster.namespace();
+        cluster.in(storage)
+                .kubectl("run", "plugin", "--image=c", "--labels=app=longhorn-csi-plugin")
+                .orThrow();
+        assertThat(
+                        check(tree(holdfast.run("status", "-o=json")), "storage/longhorn")
+                                .path("reason")
+                                .asString())
+                .isEqualTo("ManagersDown");
+        cluster.in(storage)
+                .kubectl("run", "manager", "--image=c", "--labels=app=longhorn-manager")
+                .orThrow();
+        awaitScheduler("Asks", ExitCode.OK);
+    }
+
+    @Test
+    @Order(10)
     void withoutAReadyInstanceWhatTheLeaderWroteIsUnknown() {
         kubectl("scale", "-n", HOME, "deployment/holdfast", "--replicas=0");
 
@@ -288,6 +532,13 @@ class ClusterSchedulerKT {
         Run stranger = Run.of("status", "--kubeconfig=" + cluster.kubeconfigFor("tenant"));
         assertThat(stranger.exitCode()).isEqualTo(ExitCode.CANNOT_TELL);
         assertThat(stranger.out()).startsWith("It is unknown whether");
+
+        kubectl("delete", "-n", HOME, "deployment/holdfast");
+        assertThat(
+                        check(tree(holdfast.run("status", "-o=json")), "webhooks")
+                                .path("reason")
+                                .asString())
+                .isEqualTo("LeftBehind");
     }
 
     private String printedFile() {
@@ -302,10 +553,7 @@ class ClusterSchedulerKT {
 
     private void restartScheduler(String configuration) {
         cluster.stopScheduler();
-        cluster.startScheduler(
-                SchedulerOptions.standard()
-                        .configuredBy(configuration)
-                        .withFlags("--feature-gates=SchedulerPopFromBackoffQ=false"));
+        cluster.startScheduler(SchedulerOptions.standard().configuredBy(configuration));
     }
 
     /** The port named page speaks no TLS. */

@@ -14,7 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -331,5 +333,53 @@ class InstallationKT {
                 .contains("nominate: true")
                 .contains("- ports: [{port: page}]")
                 .contains("bodyBytes: 4194304");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1.33.4,,true",
+        "1.37.2,,true",
+        "1.38.0,,false",
+        "1.38.0,tag=v1.37.2,true",
+        "1.37.2,tag=stable,false"
+    })
+    void onlyAKubeSchedulerThatIsKnownToHaveTheFeatureGateGetsIt(
+            String cluster, @Nullable String image, boolean gate) {
+        String rendered =
+                template(
+                        "--kube-version=" + cluster,
+                        "--set=scheduler.image." + Objects.requireNonNullElse(image, "tag="));
+
+        assertThat(podOf(rendered).toString().contains("SchedulerPopFromBackoffQ")).isEqualTo(gate);
+    }
+
+    @Test
+    void theCronJobIsOffUntilItHasAScheduleAndAsksTheInstallationsStorage() {
+        assertThat(template()).doesNotContain("holdfast-move");
+
+        String rendered =
+                template(
+                        "--set=moveToCopies.schedule=@daily,secretFiles=tokens,logLevel=DEBUG,service.clusterIP=10.96.0.77",
+                        "--set-json=config.source={\"profiles\": \"/etc/holdfast/acme.yaml\", \"storage\": [{\"profile\": \"portworx\", \"url\": \"https://px:9021\", \"poll\": \"1m\", \"token\": \"/etc/holdfast/secret/px\", \"tls\": {\"ca\": \"/etc/holdfast/secret/ca\"}}]}");
+
+        JsonNode cron =
+                Manifests.objects(rendered).stream()
+                        .filter(object -> object.path("kind").asString().equals("CronJob"))
+                        .findFirst()
+                        .orElseThrow()
+                        .path("spec");
+        assertThat(cron.path("concurrencyPolicy").asString()).isEqualTo("Forbid");
+        assertThat(cron.at("/jobTemplate/spec/backoffLimit").intValue()).isZero();
+        JsonNode pod = cron.at("/jobTemplate/spec/template/spec");
+        assertThat(pod.path("restartPolicy").asString()).isEqualTo("Never");
+        assertThat(pod.at("/containers/0/args").valueStream().map(JsonNode::asString))
+                .endsWith(
+                        "--profile=/etc/holdfast/acme.yaml",
+                        "--storage=portworx=https://px:9021,ca=/etc/holdfast/secret/ca,token=/etc/holdfast/secret/px");
+        assertThat(pod.findValuesAsString("mountPath"))
+                .containsExactly("/etc/holdfast", "/etc/holdfast/secret");
+        assertThat(rendered)
+                .contains("-XX:MaxRAMPercentage=60 -Dholdfast.log.level=DEBUG")
+                .containsOnlyOnce("clusterIP: \"10.96.0.77\"");
     }
 }

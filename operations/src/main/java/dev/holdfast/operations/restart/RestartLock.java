@@ -2,6 +2,7 @@ package dev.holdfast.operations.restart;
 
 import dev.holdfast.eviction.volume.WipedNode;
 import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
 import dev.holdfast.kube.Permission;
 import dev.holdfast.operations.drain.DrainPermissions;
 import dev.holdfast.operations.drain.DrainProgress;
@@ -42,6 +43,24 @@ final class RestartLock implements AutoCloseable {
                     List.of(),
                     "Warning: this runs without a lock, because you may not %s. Start no other move or drain until it has ended"
                             .formatted(Permission.text(missing)));
+        }
+    }
+
+    /**
+     * Takes the Lease as {@link #acquire} does. If a drain or another move holds it, says so and
+     * returns false.
+     */
+    boolean acquireUnlessBusy(DrainProgress progress) throws CommandFailed {
+        try {
+            acquire(progress);
+            return true;
+        } catch (CommandFailed e) {
+            if (e.exitCode() != ExitCode.NO) {
+                throw e;
+            }
+            progress.say(
+                    DrainProgress.Event.note, List.of(), "Skipped all pods: " + e.getMessage());
+            return false;
         }
     }
 

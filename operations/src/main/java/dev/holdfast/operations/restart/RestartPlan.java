@@ -8,11 +8,13 @@ import dev.holdfast.dryrun.drain.BudgetHold;
 import dev.holdfast.dryrun.drain.DrainCheck;
 import dev.holdfast.dryrun.locality.Locality;
 import dev.holdfast.dryrun.locality.LocalityText;
+import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.presets.facts.WorkloadAnnotation;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
@@ -32,9 +34,13 @@ import java.util.function.Function;
  *
  * @param steps the restarts, in their order
  * @param skipped by {@code namespace/name}, why a pod is not restarted
- * @param held whether a restart would help one of the skipped pods, but is not allowed now
+ * @param held whether the command fails because a restart would help one of the skipped pods, but
+ *     is not allowed now
  */
 public record RestartPlan(List<Step> steps, Map<String, String> skipped, boolean held) {
+    private static final WorkloadAnnotation OPT_OUT =
+            new WorkloadAnnotation(WellKnown.MOVE_TO_COPIES);
+
     /**
      * The restart of one pod.
      *
@@ -66,6 +72,37 @@ public record RestartPlan(List<Step> steps, Map<String, String> skipped, boolean
      */
     public static RestartPlan of(Questions cluster, Choice choice, Optional<String> absence)
             throws Unanswerable {
+        return of(cluster, choice, _ -> absence);
+    }
+
+    /**
+     * Plans the restarts of a run that nobody watches. It also leaves out the pods that have opted
+     * out, and those that an earlier run restarted in vain.
+     */
+    public static RestartPlan unattended(
+            Questions cluster, Choice choice, Optional<String> absence, MissedRestarts missed)
+            throws Unanswerable {
+        RestartPlan plan =
+                of(
+                        cluster,
+                        choice,
+                        pod -> leftAlone(cluster.situation(), pod, missed).or(() -> absence));
+        return new RestartPlan(plan.steps, plan.skipped, false);
+    }
+
+    private static Optional<String> leftAlone(
+            Situation cluster, PodState pod, MissedRestarts missed) {
+        if (OPT_OUT.of(cluster.view(), cluster.resources(), pod).equals(Optional.of("false"))) {
+            return Optional.of("it has the annotation " + WellKnown.MOVE_TO_COPIES + "=false");
+        }
+        return Optional.of(
+                        "an earlier restart did not bring it there, and its copies have not changed since")
+                .filter(_ -> missed.has(pod));
+    }
+
+    private static RestartPlan of(
+            Questions cluster, Choice choice, Function<PodState, Optional<String>> objection)
+            throws Unanswerable {
         ClusterView view = cluster.situation().view();
         if (choice.pod.filter(name -> view.pod(choice.namespace, name) == null).isPresent()) {
             throw new Unanswerable(
@@ -76,7 +113,7 @@ public record RestartPlan(List<Step> steps, Map<String, String> skipped, boolean
         Function<PodState, DrainCheck> check =
                 pod -> checks.computeIfAbsent(pod.key(), _ -> check(cluster, pod));
         Function<PodState, Optional<String>> hold =
-                pod -> absence.or(() -> hold(cluster, pod, check.apply(pod), choice));
+                pod -> objection.apply(pod).or(() -> hold(cluster, pod, check.apply(pod), choice));
         List<Step> steps = new ArrayList<>();
         Map<String, String> skipped = new TreeMap<>();
         boolean held = false;

@@ -52,8 +52,78 @@ public record RestartSession(
         Duration timeout,
         PrintWriter out,
         PrintWriter err) {
+    /** What the command does once it watches the cluster. It returns the exit code. */
+    private interface Work {
+        int in(DrainCluster cluster, RestartLock lock, DrainProgress progress)
+                throws CommandFailed, Unanswerable;
+    }
+
     /** Prints the plan, asks, and carries it out. Returns the exit code. */
     public int run(RestartPlan.Choice choice, boolean yes) throws CommandFailed, Unanswerable {
+        return watching((cluster, lock, progress) -> {
+            Questions first = cluster.look(pod -> choice.has(pod.key()));
+            RestartPlan plan = RestartPlan.of(first, choice, absence.get());
+            print(plan.text());
+            if (!plan.steps().isEmpty()) {
+                String pods = Wording.count(plan.steps().size(), "pod");
+                if (!yes && !Terminal.agrees("this restarts " + pods, "Restart " + pods + "?")) {
+                    throw new CommandFailed(ExitCode.NO, "you did not agree; no pod was evicted");
+                }
+                lock.acquire(progress);
+                done(
+                        new RestartsInTurn(cluster, first, progress, timeout, absence).run(plan),
+                        plan,
+                        progress);
+            }
+            return plan.exitCode();
+        });
+    }
+
+    /**
+     * Prints the plan and carries it out, as {@code --unattended} does. Returns the exit code.
+     *
+     * @param namespace Holdfast's own, where the {@link MissedRestarts} are stored
+     */
+    public int runUnattended(RestartPlan.Choice choice, String namespace)
+            throws CommandFailed, Unanswerable {
+        return watching((cluster, lock, progress) -> {
+            // The lock comes first here: it also keeps two runs from overwriting what they
+            // remember.
+            if (!lock.acquireUnlessBusy(progress)) {
+                return ExitCode.OK;
+            }
+            Questions first = cluster.look(pod -> choice.has(pod.key()));
+            MissedRestarts missed =
+                    new MissedRestarts(
+                            new MissedRestartsConfigMap(client, namespace),
+                            first.situation().view());
+            RestartPlan plan = RestartPlan.unattended(first, choice, absence.get(), missed);
+            print(plan.text());
+            if (!plan.steps().isEmpty()) {
+                done(
+                        new RestartsInTurn(cluster, first, progress, timeout, absence)
+                                .runUnattended(plan, missed),
+                        plan,
+                        progress);
+            }
+            return plan.exitCode();
+        });
+    }
+
+    private void print(String text) {
+        out.print(text);
+        out.flush();
+    }
+
+    private static void done(int home, RestartPlan plan, DrainProgress progress) {
+        progress.say(
+                DrainProgress.Event.done,
+                List.of(),
+                "Done: %d of %s brought to a copy"
+                        .formatted(home, Wording.count(plan.steps().size(), "pod")));
+    }
+
+    private int watching(Work work) throws CommandFailed, Unanswerable {
         Warnings warnings = new Warnings(err);
         DrainProgress progress = new DrainProgress(out, false, Instant::now);
         PatientApi api = new PatientApi(client, timeout, progress);
@@ -80,23 +150,7 @@ public record RestartSession(
                                 }
                             },
                             true);
-            Questions first = cluster.look(pod -> choice.has(pod.key()));
-            RestartPlan plan = RestartPlan.of(first, choice, absence.get());
-            out.print(plan.text());
-            out.flush();
-            if (!plan.steps().isEmpty()) {
-                String pods = Wording.count(plan.steps().size(), "pod");
-                if (!yes && !Terminal.agrees("this restarts " + pods, "Restart " + pods + "?")) {
-                    throw new CommandFailed(ExitCode.NO, "you did not agree; no pod was evicted");
-                }
-                lock.acquire(progress);
-                int home = new RestartsInTurn(cluster, first, progress, timeout, absence).run(plan);
-                progress.say(
-                        DrainProgress.Event.done,
-                        List.of(),
-                        "Done: %d of %s brought to a copy".formatted(home, pods));
-            }
-            return plan.exitCode();
+            return work.in(cluster, lock, progress);
         } catch (KubernetesClientException e) {
             throw reader.kubeconfig().unavailable(e);
         } catch (InterruptedException _) {

@@ -39,6 +39,8 @@ public final class RestartsInTurn {
 
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
 
+    private static final String NEEDLESS = "it is gone, or a restart no longer helps";
+
     private final DrainCluster cluster;
     private final DrainProgress progress;
     private final Duration timeout;
@@ -46,6 +48,14 @@ public final class RestartsInTurn {
     private final Supplier<Optional<String>> absence;
     private final NodeLeases leases = new NodeLeases();
     private Questions seen;
+
+    private sealed interface Attempt {
+        record Evicted() implements Attempt {}
+
+        record Needless() implements Attempt {}
+
+        record Refused(String why) implements Attempt {}
+    }
 
     /**
      * @param timeout how long each pod may take to come back
@@ -74,27 +84,77 @@ public final class RestartsInTurn {
     public int run(RestartPlan plan) throws CommandFailed {
         int home = 0;
         for (RestartPlan.Step step : plan.steps()) {
-            PodState pod = step.pod();
-            if (evict(pod, !step.warnings().isEmpty())) {
-                progress.say(
-                        Event.evicted,
-                        List.of(),
-                        "Evicted %s from %s".formatted(pod.key(), pod.node().orElseThrow()));
-                awaitReturn(pod);
-                home++;
-            } else {
-                progress.say(
-                        Event.note,
-                        List.of(),
-                        "Skipped %s: it is gone, or a restart no longer helps"
-                                .formatted(pod.key()));
+            switch (evict(step)) {
+                case Attempt.Evicted() -> {
+                    awaitReturn(step.pod());
+                    home++;
+                }
+                case Attempt.Needless() -> skip(step, NEEDLESS);
+                case Attempt.Refused(String why) ->
+                        throw stopped(
+                                "after %s, %s may not go: %s"
+                                        .formatted(
+                                                DrainProgress.text(patience),
+                                                step.pod().key(),
+                                                why));
             }
         }
         return home;
     }
 
-    /** Evicts a pod. Returns false if it is gone, or a restart no longer helps. */
-    private boolean evict(PodState pod, boolean mayPause) throws CommandFailed {
+    /**
+     * Does the same while nobody watches. It skips a pod that may not go, and remembers one that
+     * does not come back beside its data.
+     *
+     * @throws CommandFailed if a pod does not come back, or comes back on a node without a copy
+     */
+    public int runUnattended(RestartPlan plan, MissedRestarts missed) throws CommandFailed {
+        int home = 0;
+        for (RestartPlan.Step step : plan.steps()) {
+            // Before the eviction, because this process may not live to see the pod return.
+            missed.add(cluster.view(), step.pod());
+            switch (evictOrForget(step, missed)) {
+                case Attempt.Evicted() -> {
+                    awaitReturnOrRemember(step.pod(), missed);
+                    home++;
+                }
+                case Attempt.Needless() -> skip(step, NEEDLESS);
+                case Attempt.Refused(String why) -> skip(step, why);
+            }
+            missed.remove(step.pod());
+        }
+        return home;
+    }
+
+    /** An eviction that fails with an error has not happened, so the next run may try again. */
+    private Attempt evictOrForget(RestartPlan.Step step, MissedRestarts missed)
+            throws CommandFailed {
+        try {
+            return evict(step);
+        } catch (CommandFailed e) {
+            missed.remove(step.pod());
+            throw e;
+        }
+    }
+
+    /** The copies may have changed during the restart. */
+    private void awaitReturnOrRemember(PodState pod, MissedRestarts missed) throws CommandFailed {
+        try {
+            awaitReturn(pod);
+        } catch (CommandFailed e) {
+            missed.add(cluster.view(), pod);
+            throw e;
+        }
+    }
+
+    private void skip(RestartPlan.Step step, String why) {
+        progress.say(Event.note, List.of(), "Skipped %s: %s".formatted(step.pod().key(), why));
+    }
+
+    /** Tries to evict a pod, until the patience is over. */
+    private Attempt evict(RestartPlan.Step step) throws CommandFailed {
+        PodState pod = step.pod();
+        boolean mayPause = !step.warnings().isEmpty();
         Instant start = cluster.now();
         List<String> node = pod.node().stream().toList();
         while (true) {
@@ -102,7 +162,7 @@ public final class RestartsInTurn {
             cluster.confirm(AffectedData.of(seen, node));
             seen = cluster.look(other -> other.key().equals(pod.key()));
             if (!stillGains(pod)) {
-                return false;
+                return new Attempt.Needless();
             }
             if (refusal.isEmpty()) {
                 refusal = objection(pod, mayPause, AffectedData.of(seen, node));
@@ -112,9 +172,16 @@ public final class RestartsInTurn {
             }
             // An eviction whose answer was lost may have happened.
             if (refusal.isEmpty() || hasGone(pod)) {
-                return true;
+                progress.say(
+                        Event.evicted,
+                        List.of(),
+                        "Evicted %s from %s".formatted(pod.key(), node.getFirst()));
+                return new Attempt.Evicted();
             }
-            await(start, patience, "%s may not go: %s".formatted(pod.key(), refusal.get()));
+            if (cluster.now().isAfter(start.plus(patience))) {
+                return new Attempt.Refused(refusal.get());
+            }
+            sayWaiting(start, patience, "%s may not go: %s".formatted(pod.key(), refusal.get()));
             cluster.pause(LOOK_AGAIN);
         }
     }
@@ -274,6 +341,10 @@ public final class RestartsInTurn {
         if (cluster.now().isAfter(start.plus(limit))) {
             throw stopped("after %s, %s".formatted(DrainProgress.text(limit), what));
         }
+        sayWaiting(start, limit, what);
+    }
+
+    private void sayWaiting(Instant start, Duration limit, String what) {
         if (cluster.now().isAfter(start.plus(LOOK_AGAIN))) {
             progress.waiting(List.of(), "Waiting: " + what, start.plus(limit));
         }

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.operations.restart.MissedRestarts;
 import dev.holdfast.operations.restart.RestartPlan;
 import dev.holdfast.operations.restart.RestartsInTurn;
 import dev.holdfast.policy.Amount;
+import dev.holdfast.policy.WellKnown;
 import dev.holdfast.status.DataDistance;
 import dev.holdfast.testkit.SmallCluster;
 import java.io.PrintWriter;
@@ -37,6 +39,21 @@ final class RestartsInTurnTest {
                     .replicated("db-2", Amount.Word.One, "c1", "c2");
     private final FakeCluster cluster = new FakeCluster(state);
     private final RestartPlan plan;
+    private final Store store = new Store();
+
+    private static final class Store implements MissedRestarts.Store {
+        Map<String, String> stored = Map.of();
+
+        @Override
+        public Map<String, String> read() {
+            return stored;
+        }
+
+        @Override
+        public void write(Map<String, String> copies) {
+            stored = Map.copyOf(copies);
+        }
+    }
 
     RestartsInTurnTest() throws Unanswerable {
         cluster.scores = true;
@@ -47,14 +64,30 @@ final class RestartsInTurnTest {
                         Optional.empty());
     }
 
-    private int run() throws CommandFailed {
+    private RestartsInTurn restarts() {
         return new RestartsInTurn(
-                        cluster,
+                cluster,
+                cluster.look(_ -> true),
+                new DrainProgress(new PrintWriter(new StringWriter()), false, cluster::now),
+                Duration.ofMinutes(5),
+                Optional::empty);
+    }
+
+    private int run() throws CommandFailed {
+        return restarts().run(plan);
+    }
+
+    /** One run of the CronJob. Returns its exit code. */
+    private int runUnattended() throws CommandFailed, Unanswerable {
+        MissedRestarts missed = new MissedRestarts(store, state.view());
+        RestartPlan planned =
+                RestartPlan.unattended(
                         cluster.look(_ -> true),
-                        new DrainProgress(new PrintWriter(new StringWriter()), false, cluster::now),
-                        Duration.ofMinutes(5),
-                        Optional::empty)
-                .run(plan);
+                        new RestartPlan.Choice("", Optional.empty(), false),
+                        Optional.empty(),
+                        missed);
+        restarts().runUnattended(planned, missed);
+        return planned.exitCode();
     }
 
     private void assertStops(String because, String... evicted) {
@@ -104,5 +137,67 @@ final class RestartsInTurnTest {
 
         assertThat(run()).isOne();
         assertThat(cluster.evictions).containsExactly("db-1");
+    }
+
+    @Test
+    void unattendedAPodThatCameBackRemoteIsLeftAloneUntilItsCopiesChange()
+            throws CommandFailed, Unanswerable {
+        cluster.stubborn = true;
+        assertThatThrownBy(this::runUnattended).hasMessageContaining("ns/db-0 has come back on c3");
+        assertThat(cluster.evictions).containsExactly("db-0");
+
+        cluster.stubborn = false;
+        assertThat(runUnattended()).isZero();
+        assertThat(cluster.evictions).containsExactly("db-0", "db-1");
+
+        state.replicated("db-0", Amount.Word.One, "a2", "a3");
+        assertThat(runUnattended()).isZero();
+        assertThat(cluster.evictions).containsExactly("db-0", "db-1", "db-0");
+        assertThat(store.stored).isEmpty();
+    }
+
+    @Test
+    void unattendedARunThatIsKilledDuringARestartHasRememberedThePod() {
+        cluster.onSecond =
+                () -> {
+                    throw new FakeCluster.Crash();
+                };
+
+        assertThatThrownBy(this::runUnattended).isInstanceOf(FakeCluster.Crash.class);
+        assertThat(store.stored).containsOnlyKeys("ns/data-db-0");
+    }
+
+    @Test
+    void unattendedARefusedPodFailsNothingAndGoesInTheNextRun() throws CommandFailed, Unanswerable {
+        cluster.guard = pod -> Optional.of("no").filter(_ -> pod.name().equals("db-0"));
+        assertThat(runUnattended()).isZero();
+        assertThat(cluster.evictions).containsExactly("db-1");
+
+        cluster.guard = _ -> Optional.empty();
+        assertThat(runUnattended()).isZero();
+        assertThat(cluster.evictions).containsExactly("db-1", "db-0");
+    }
+
+    @Test
+    void unattendedAnEvictionThatFailsWithAnErrorIsNotRemembered() {
+        cluster.forbidden.add("db-0");
+
+        assertThatThrownBy(this::runUnattended).hasMessageContaining("cannot be evicted");
+        assertThat(store.stored).isEmpty();
+    }
+
+    @Test
+    void aPodThatHasOptedOutIsRestartedOnlyByAPerson() throws CommandFailed, Unanswerable {
+        state.change("db-0", pod -> pod.annotations = Map.of(WellKnown.MOVE_TO_COPIES, "false"));
+
+        assertThat(runUnattended()).isZero();
+        assertThat(cluster.evictions).containsExactly("db-1");
+        assertThat(
+                        RestartPlan.of(
+                                        cluster.look(_ -> true),
+                                        new RestartPlan.Choice("", Optional.empty(), false),
+                                        Optional.empty())
+                                .steps())
+                .hasSize(1);
     }
 }

@@ -7,7 +7,6 @@ import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.recognition.DatabaseSettings;
 import dev.holdfast.presets.recognition.RecognisedDatabase;
-import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.view.AcceptedRisks;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -16,7 +15,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /** Reads the annotation {@link WellKnown#MAY_PAUSE}, and adds what a drain's options accept. */
@@ -24,6 +22,8 @@ public final class RiskAcceptance {
     /** Where the annotation stands in an object. */
     public static final ValuePath ANNOTATION =
             ValuePath.of("metadata.annotations['" + WellKnown.MAY_PAUSE + "']");
+
+    private static final WorkloadAnnotation MAY_PAUSE = new WorkloadAnnotation(WellKnown.MAY_PAUSE);
 
     private RiskAcceptance() {}
 
@@ -85,14 +85,6 @@ public final class RiskAcceptance {
 
     /** Whether a pod, its StatefulSet or its Deployment has the annotation. */
     public static boolean isAnnotated(ClusterView view, PresetResources resources, PodState pod) {
-        return Workload.statefulSet(view, pod)
-                .map(owner -> owner.template().annotations().get(WellKnown.MAY_PAUSE))
-                .or(() ->
-                        Workload.deployment(resources, pod)
-                                .map(ANNOTATION::text)
-                                .filter(value -> !value.isEmpty()))
-                .or(() -> Optional.ofNullable(pod.annotations().get(WellKnown.MAY_PAUSE)))
-                .filter("true"::equals)
-                .isPresent();
+        return MAY_PAUSE.of(view, resources, pod).filter("true"::equals).isPresent();
     }
 }

@@ -1,0 +1,90 @@
+package dev.holdfast.operations.restart;
+
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.status.DataDistance;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.VolumeState;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What {@code holdfast move --to-copies --unattended} remembers between its runs: the pods that a
+ * restart did not bring to their data. Without that, a CronJob would take such a pod down at every
+ * run.
+ *
+ * <p>A pod is known by its first claim, because the next pod of a Deployment has another name. It
+ * is forgotten once its copies are on other nodes, it runs beside one, or the claim is gone.
+ */
+public final class MissedRestarts {
+    /** Keeps the nodes that had a pod's copies, by {@code namespace/claim}. */
+    public interface Store {
+        Map<String, String> read() throws CommandFailed;
+
+        void write(Map<String, String> copies) throws CommandFailed;
+    }
+
+    private final Store store;
+    private final Map<String, String> copies;
+
+    /** Reads what earlier runs have stored, and leaves out what no longer applies. */
+    public MissedRestarts(Store store, ClusterView view) throws CommandFailed {
+        this.store = store;
+        this.copies = new TreeMap<>(store.read());
+        if (copies.entrySet().removeIf(entry -> !applies(view, entry.getKey(), entry.getValue()))) {
+            store.write(copies);
+        }
+    }
+
+    private static boolean applies(ClusterView view, String key, String before) {
+        String[] claim = key.split("/", 2);
+        return claim.length == 2
+                && view.claim(claim[0], claim[1]) != null
+                && view.podsOf(claim[0], claim[1]).stream()
+                        .flatMap(name -> Stream.ofNullable(view.pod(claim[0], name)))
+                        .filter(pod ->
+                                key(pod).equals(key)
+                                        && pod.ready()
+                                        && !DataDistance.isUnknown(view, pod))
+                        .allMatch(pod ->
+                                copies(view, pod).equals(before)
+                                        && !DataDistance.of(view, pod)
+                                                .equals(Optional.of(DataDistance.BESIDE)));
+    }
+
+    private static String key(PodState pod) {
+        return pod.namespace() + "/" + pod.claims().getFirst().claim();
+    }
+
+    private static String copies(ClusterView view, PodState pod) {
+        return DataVolume.allOf(view, pod).stream()
+                .flatMap(data ->
+                        data.copies() instanceof VolumeState.Copies.Listed listed
+                                ? Stream.of(
+                                        listed.serving().sorted().collect(Collectors.joining(",")))
+                                : Stream.empty())
+                .collect(Collectors.joining(" + "));
+    }
+
+    boolean has(PodState pod) {
+        return copies.containsKey(key(pod));
+    }
+
+    /** Remembers a pod with its copies as they are now. */
+    void add(ClusterView view, PodState pod) throws CommandFailed {
+        String now = copies(view, pod);
+        if (!now.equals(copies.put(key(pod), now))) {
+            store.write(copies);
+        }
+    }
+
+    void remove(PodState pod) throws CommandFailed {
+        if (copies.remove(key(pod)) != null) {
+            store.write(copies);
+        }
+    }
+}

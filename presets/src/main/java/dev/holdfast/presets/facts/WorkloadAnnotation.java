@@ -1,0 +1,33 @@
+package dev.holdfast.presets.facts;
+
+import dev.holdfast.policy.document.ValuePath;
+import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.presets.recognition.Workload;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import java.util.Optional;
+
+/**
+ * An annotation that a user may write on a StatefulSet, on a Deployment or on a pod. That of the
+ * workload wins, because it can be changed without a restart.
+ */
+public final class WorkloadAnnotation {
+    private final String key;
+    private final ValuePath path;
+
+    public WorkloadAnnotation(String key) {
+        this.key = key;
+        this.path = ValuePath.of("metadata.annotations['" + key + "']");
+    }
+
+    /** Returns its value for a pod. */
+    public Optional<String> of(ClusterView view, PresetResources resources, PodState pod) {
+        return Workload.statefulSet(view, pod)
+                .map(owner -> owner.template().annotations().get(key))
+                .or(() ->
+                        Workload.deployment(resources, pod)
+                                .map(path::text)
+                                .filter(value -> !value.isEmpty()))
+                .or(() -> Optional.ofNullable(pod.annotations().get(key)));
+    }
+}
