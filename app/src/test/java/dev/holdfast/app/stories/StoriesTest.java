@@ -47,10 +47,10 @@ final class StoriesTest {
     /**
      * A database that is installed again on its disks and does not start. A fenced node whose
      * member wrote alone. Other members whose nodes are being deleted, or whose claims are. Last,
-     * other members that are Ready on new volumes.
+     * other members that are Ready on new volumes, or on old ones that nobody could fill.
      */
     private static final long[] LAST_DISKS = {
-        1_000_001, 1_056_273, 1_031_458, 1_000_037, 1_028_202, 1_001_262
+        1_000_001, 1_056_273, 1_031_458, 1_000_037, 1_028_202, 1_001_262, 1_001_764, 1_001_154
     };
 
     /**

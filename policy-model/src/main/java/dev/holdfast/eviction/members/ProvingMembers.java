@@ -23,6 +23,7 @@ import dev.holdfast.view.VolumeState.Copies.Listed;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,6 +59,9 @@ public final class ProvingMembers {
 
     private final GroupBounds bounds;
 
+    /** The age of a volume counts only up to this time. */
+    private final Instant couldCopyUntil;
+
     /**
      * Finds the proving members of one replica group.
      *
@@ -75,6 +79,34 @@ public final class ProvingMembers {
             }
         }
         this.bounds = boundsWithOnly(counted);
+        this.couldCopyUntil = couldCopyUntil(emptied);
+    }
+
+    /**
+     * Returns now, or the time since which all members with much older volumes than those that
+     * count are down. A member that nobody could fill stays empty, however long it is Ready.
+     */
+    private Instant couldCopyUntil(Collection<PodState> emptied) {
+        long oldest = counted.stream().mapToLong(this::claimed).min().orElse(0);
+        return emptied.stream()
+                .filter(pod ->
+                        claimed(pod) > 0
+                                && claimed(pod) < oldest - DataVolume.TIME_TO_FILL.toSeconds())
+                .map(this::servedUntil)
+                .max(Comparator.naturalOrder())
+                .filter(view.time()::isAfter)
+                .orElse(view.time());
+    }
+
+    /**
+     * A pod that was recreated does not tell since when its member is down. Where the others have
+     * no quorum, that may be from before they got their volumes.
+     */
+    private Instant servedUntil(PodState pod) {
+        if (!pod.ready() && bounds.result(state.now(Operation.Write)) != Result.HOLD) {
+            return Instant.ofEpochSecond(claimed(pod));
+        }
+        return pod.unreadySince() == 0 ? view.time() : Instant.ofEpochSecond(pod.unreadySince());
     }
 
     /**
@@ -174,14 +206,17 @@ public final class ProvingMembers {
                 : Optional.of(
                         Reason.of(
                                 ReasonCode.LAST_COPY,
-                                "%s may have the last full copy of its data: the volumes of %s are less than a day old, and no report calls them current"
+                                "%s may have the last full copy of its data: the volumes of %s %s, and no report calls them current"
                                         .formatted(
                                                 Wording.names(
                                                         emptied.stream()
                                                                 .map(PodState::key)
                                                                 .sorted()
                                                                 .toList()),
-                                                Wording.names(unchecked)),
+                                                Wording.names(unchecked),
+                                                couldCopyUntil.equals(view.time())
+                                                        ? "are less than a day old"
+                                                        : "may not have been filled before it went down"),
                                 List.of(new RiskRemedy.TrustNewVolumes(unchecked))));
     }
 
@@ -283,13 +318,8 @@ public final class ProvingMembers {
      * its old claim.
      */
     private boolean isNew(PodState pod) {
-        long since = view.time().minus(DataVolume.TIME_TO_FILL).getEpochSecond();
-        long claimed =
-                dataOf(pod).stream()
-                        .filter(data -> data.claim() != null)
-                        .mapToLong(DataVolume::created)
-                        .max()
-                        .orElse(pod.created());
+        long since = couldCopyUntil.minus(DataVolume.TIME_TO_FILL).getEpochSecond();
+        long claimed = claimed(pod);
         boolean wiped =
                 pod.node().stream()
                         .flatMap(node -> view.listed().about(ListedFact.WipedDisks.class, node))
@@ -304,6 +334,14 @@ public final class ProvingMembers {
         return (wiped || created > since)
                 && created > view.facts(pod.namespace()).accepted().checkedUntil()
                 && !isReportedCurrent(pod);
+    }
+
+    private long claimed(PodState pod) {
+        return dataOf(pod).stream()
+                .filter(data -> data.claim() != null)
+                .mapToLong(DataVolume::created)
+                .max()
+                .orElse(pod.created());
     }
 
     private List<DataVolume> dataOf(PodState pod) {
