@@ -153,6 +153,31 @@ final class ProvingMembersTest extends SixNodes {
     }
 
     @Test
+    void theDayOfANewVolumeCountsOnlyWhileAnOlderMemberCouldFillIt() {
+        long day = 24 * 3600;
+        long now = NOW.getEpochSecond();
+        createClaim("db-0", now - 100 * day);
+        OTHERS.forEach(member -> createClaim(member, now - 5 * day));
+        cluster.change(
+                "db-0",
+                pod -> {
+                    pod.ready = false;
+                    pod.unreadySince = now - 3 * day;
+                });
+        assertProvenBy("ns/db-1", "ns/db-2");
+
+        cluster.change("db-0", pod -> pod.unreadySince = now - 5 * day + 3600);
+        assertRefused("may not have been filled before it went down");
+
+        createClaim("db-1", now - 100 * day);
+        assertProvenBy("ns/db-1", "ns/db-2");
+
+        createClaim("db-1", now - 5 * day);
+        check(now);
+        assertProvenBy("ns/db-1", "ns/db-2");
+    }
+
+    @Test
     void aFreshReportVouchesForNewVolumes() {
         OTHERS.forEach(member -> createClaim(member, AN_HOUR_AGO));
         cluster.report(

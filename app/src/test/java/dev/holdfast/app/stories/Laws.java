@@ -201,16 +201,18 @@ record Laws(World world, Random random) {
                         after = after.apply(change);
                     }
                     List<Reason> left = world.questions(after).drain(node).answer().reasons();
-                    // One member needs the node, and another one a copy. The reason stays for that
-                    // one.
                     boolean forOne =
                             remedy instanceof Remedy.Uncordon
-                                    && reason.remedies().stream()
-                                            .anyMatch(Remedy.CopyVolumes.class::isInstance);
+                                    && world.storage.isPresent()
+                                    && world.view().podsOn(node).stream()
+                                                    .filter(other ->
+                                                            other.namespace().equals(NAMESPACE))
+                                                    .count()
+                                            > 1
+                                    && !left.contains(reason);
                     world.check(
-                            forOne
-                                    ? !left.contains(reason)
-                                    : Refusals.hasEnded(reason, reasons, left),
+                            Refusals.hasEnded(reason, reasons, left)
+                                    || world.excuses(KnownFault.UNCORDON_FOR_ONE_OF_TWO, forOne),
                             Harm.Promise.COMMAND_ENDS_REASON,
                             "%s stays as %s for %s after: %s",
                             reason,

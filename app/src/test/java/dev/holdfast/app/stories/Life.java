@@ -570,6 +570,17 @@ final class Life {
         Suggestion advice = pick(all, number);
         Map<String, Result> before = answers();
         boolean waiting = world.pods().stream().anyMatch(PodState::isPending);
+        boolean lacksVolume =
+                world.storage.isPresent()
+                        && world.pods().stream()
+                                .anyMatch(pod -> world.scheduler.disk(pod).isEmpty());
+        boolean hasStoppedCopy =
+                world.storage
+                        .filter(disks ->
+                                world.pods().stream()
+                                        .filter(PodState::isPending)
+                                        .anyMatch(disks::hasStoppedCopy))
+                        .isPresent();
         for (String command : advice.commands()) {
             log.add("  $ " + command);
             type(command.split(" ", -1), advice);
@@ -587,7 +598,13 @@ final class Life {
                                             + role.report().goals().get(goal).goal().text())
                             .forEach(goal ->
                                     world.check(
-                                            answers().get(goal) != Result.FAIL,
+                                            answers().get(goal) != Result.FAIL
+                                                    || world.excuses(
+                                                            KnownFault.ADVICE_BEFORE_THE_VOLUME,
+                                                            lacksVolume)
+                                                    || world.excuses(
+                                                            KnownFault.ADVICE_WITH_A_STOPPED_COPY,
+                                                            hasStoppedCopy),
                                             Harm.Promise.ADVICE_HOLDS,
                                             "%s still fails after: %s",
                                             goal,

@@ -86,6 +86,13 @@ final class ReplicatedDisks {
         return world.scheduler.disk(pod).map(VolumeState::name);
     }
 
+    /** Whether a pod has a copy on a node without an instance manager. */
+    boolean hasStoppedCopy(PodState pod) {
+        return world.scheduler.disk(pod).orElse(null) instanceof VolumeState volume
+                && volume.copies() instanceof VolumeState.Copies.Listed listed
+                && listed.current().anyMatch(node -> manager(node).isEmpty());
+    }
+
     /** Does what Longhorn does at once, and shows Holdfast the result. */
     void reconcile() {
         startManagers();

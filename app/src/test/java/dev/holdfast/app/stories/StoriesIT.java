@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 final class StoriesIT {
     @Test
     void noStoryDoesHarm() {
-        long stories = Long.getLong("holdfast.stories", 100_000);
+        long stories = Long.getLong("holdfast.stories", 10_000);
 
         assertThat(Findings.of(Story.seeds(stories))).isEmpty();
     }

@@ -2,6 +2,7 @@ package dev.holdfast.app.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.discovery.Databases;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** Nobody is worse off with Holdfast than without it, whichever database they run. */
@@ -50,7 +52,8 @@ final class StoriesTest {
      * other members that are Ready on new volumes, or on old ones that nobody could fill.
      */
     private static final long[] LAST_DISKS = {
-        1_000_001, 1_056_273, 1_031_458, 1_000_037, 1_028_202, 1_001_262, 1_001_764, 1_001_154
+        1_000_001, 1_056_273, 1_031_458, 1_000_037, 1_028_202, 1_001_262, 1_001_764, 1_001_154,
+        1_000_830, 1_001_211
     };
 
     /**
@@ -72,6 +75,14 @@ final class StoriesTest {
         LongStream pinned = Stream.of(RARE, LAST_DISKS, HARMLESS).flatMapToLong(LongStream::of);
 
         assertThat(Findings.of(LongStream.concat(Story.seeds(stories), pinned))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aKnownFaultIsStillThere(KnownFault fault) throws IOException, Unanswerable {
+        assertThat(Story.of(fault.seed).knownFaults())
+                .as("once it is mended, remove it")
+                .contains(fault);
     }
 
     @Test

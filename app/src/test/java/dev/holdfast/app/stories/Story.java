@@ -225,18 +225,7 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
     Optional<Failure> run(Set<Harm.Promise> reached) {
         Life life = new Life(setting);
         try {
-            for (Step step : before) {
-                life.take(step);
-            }
-            life.create(size);
-            for (Step step : steps) {
-                life.take(step);
-            }
-            life.take(new Step(Kind.START, 0));
-            life.take(new Step(Kind.HEAL_ALL, 0));
-            if (setting.disks() != World.Disks.ENDANGERED) {
-                life.emptyFullestNode();
-            }
+            live(life);
             reached.addAll(life.world().reached);
             return Optional.empty();
         } catch (Harm | IOException | Unanswerable | RuntimeException e) {
@@ -261,6 +250,28 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
                                             e instanceof Harm
                                                     ? e.getMessage()
                                                     : e + " " + List.of(e.getStackTrace()))));
+        }
+    }
+
+    /** Returns the known faults that it meets. */
+    Set<KnownFault> knownFaults() throws IOException, Unanswerable {
+        Life life = new Life(setting);
+        live(life);
+        return life.world().met;
+    }
+
+    private void live(Life life) throws IOException, Unanswerable {
+        for (Step step : before) {
+            life.take(step);
+        }
+        life.create(size);
+        for (Step step : steps) {
+            life.take(step);
+        }
+        life.take(new Step(Kind.START, 0));
+        life.take(new Step(Kind.HEAL_ALL, 0));
+        if (setting.disks() != World.Disks.ENDANGERED) {
+            life.emptyFullestNode();
         }
     }
 

@@ -98,6 +98,8 @@ final class World {
     /** The promises that were checked. */
     final Set<Harm.Promise> reached = EnumSet.noneOf(Harm.Promise.class);
 
+    final Set<KnownFault> met = EnumSet.noneOf(KnownFault.class);
+
     final Guard guard = new Guard(api, UnaryOperator.identity(), this::now, Runnable::run);
 
     /** The pods that have been Ready and were not scaled away, with the last node of each. */
@@ -160,6 +162,14 @@ final class World {
         if (!kept) {
             throw new Harm(promise, format.formatted(facts));
         }
+    }
+
+    /** Returns whether a promise that is not kept has a known cause, and notes that. */
+    boolean excuses(KnownFault fault, boolean applies) {
+        if (applies) {
+            met.add(fault);
+        }
+        return applies;
     }
 
     void put(Change change) {

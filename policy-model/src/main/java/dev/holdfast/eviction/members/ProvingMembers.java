@@ -87,11 +87,12 @@ public final class ProvingMembers {
      * count are down. A member that nobody could fill stays empty, however long it is Ready.
      */
     private Instant couldCopyUntil(Collection<PodState> emptied) {
-        long oldest = counted.stream().mapToLong(this::claimed).min().orElse(0);
+        long oldest =
+                counted.stream().filter(state::holdsData).mapToLong(this::began).min().orElse(0);
         return emptied.stream()
                 .filter(pod ->
-                        claimed(pod) > 0
-                                && claimed(pod) < oldest - DataVolume.TIME_TO_FILL.toSeconds())
+                        firstData(pod) > 0
+                                && firstData(pod) < oldest - DataVolume.TIME_TO_FILL.toSeconds())
                 .map(this::servedUntil)
                 .max(Comparator.naturalOrder())
                 .filter(view.time()::isAfter)
@@ -104,7 +105,7 @@ public final class ProvingMembers {
      */
     private Instant servedUntil(PodState pod) {
         if (!pod.ready() && bounds.result(state.now(Operation.Write)) != Result.HOLD) {
-            return Instant.ofEpochSecond(claimed(pod));
+            return Instant.ofEpochSecond(firstData(pod));
         }
         return pod.unreadySince() == 0 ? view.time() : Instant.ofEpochSecond(pod.unreadySince());
     }
@@ -313,29 +314,49 @@ public final class ProvingMembers {
                 || MemberDisks.lieOn(view, state.context().firstRole(pod), pod, nodes);
     }
 
-    /**
-     * Data without a claim is as old as its pod. So is a local volume that a drain has wiped under
-     * its old claim.
-     */
     private boolean isNew(PodState pod) {
         long since = couldCopyUntil.minus(DataVolume.TIME_TO_FILL).getEpochSecond();
-        long claimed = claimed(pod);
-        boolean wiped =
-                pod.node().stream()
-                        .flatMap(node -> view.listed().about(ListedFact.WipedDisks.class, node))
-                        .anyMatch(disks ->
-                                disks.at() > since
-                                        && MemberDisks.lieOn(
-                                                view,
-                                                state.context().firstRole(pod),
-                                                pod,
-                                                disks.node()::equals));
-        long created = wiped ? Math.max(claimed, pod.created()) : claimed;
+        boolean wiped = wasWipedAfter(pod, since);
+        long created = wiped ? began(pod) : claimed(pod);
         return (wiped || created > since)
                 && created > view.facts(pod.namespace()).accepted().checkedUntil()
                 && !isReportedCurrent(pod);
     }
 
+    /**
+     * Returns when a member last started empty. A local volume that a drain has wiped under its old
+     * claim is as old as its pod.
+     */
+    private long began(PodState pod) {
+        return wasWipedAfter(pod, Long.MIN_VALUE)
+                ? Math.max(claimed(pod), pod.created())
+                : claimed(pod);
+    }
+
+    private boolean wasWipedAfter(PodState pod, long since) {
+        return pod.node().stream()
+                .flatMap(node -> view.listed().about(ListedFact.WipedDisks.class, node))
+                .anyMatch(disks ->
+                        disks.at() > since
+                                && MemberDisks.lieOn(
+                                        view,
+                                        state.context().firstRole(pod),
+                                        pod,
+                                        disks.node()::equals));
+    }
+
+    /**
+     * Returns since when a member may have had data. A retained volume is older than its new claim.
+     */
+    private long firstData(PodState pod) {
+        return dataOf(pod).stream()
+                .flatMap(data -> Stream.ofNullable(data.volume()))
+                .mapToLong(VolumeState::created)
+                .filter(time -> time > 0)
+                .reduce(claimed(pod), Math::min);
+    }
+
+    /** Data without a claim is as old as its pod. */
     private long claimed(PodState pod) {
         return dataOf(pod).stream()
                 .filter(data -> data.claim() != null)
