@@ -4,5 +4,5 @@ description: Puts pods beside the copies of their volumes, and keeps replicas ap
 type: application
 version: 0.8.0
 appVersion: 0.8.0
-# kube-scheduler is started with a feature gate that came with this version.
+# The oldest version that the tests run on.
 kubeVersion: ">=1.33.0-0"

@@ -51,7 +51,8 @@ record FactChecks(String namespace, InstallationFacts facts, Instant now) {
                 "These wait for the calls, although they could start without Holdfast: %s. The leader cannot recreate them."
                         .formatted(InstallationStatus.some(pods.names(), pods.count())),
                 ToDo.of(
-                        "mend the calls, or create each pod again. For a Job, create the Job again. Do not delete a pod that Velero is restoring"));
+                        "mend the calls. For what starts such a pod sooner, see \"Pods that were marked already\" in "
+                                + HOW_TO));
     }
 
     private Check webhooks() {

@@ -32,6 +32,12 @@ import java.util.stream.Collectors;
 public final class StrandedPods implements LeaderTask {
     private static final Duration GAP = Duration.ofSeconds(1);
 
+    /**
+     * The other instances learn within this time that the calls fail. Until then they would mark
+     * the replacements.
+     */
+    static final Duration SPREAD = Duration.ofSeconds(4);
+
     /** Deletions of one round. */
     private static final int ROUND = 20;
 
@@ -41,8 +47,8 @@ public final class StrandedPods implements LeaderTask {
     private final InstantSource clock;
     private final DeletionLimit limit = new DeletionLimit();
 
-    /** When this instance learnt that the calls fail; empty while they do not. */
-    private Optional<Instant> failingSince = Optional.empty();
+    /** From when on no instance marks such pods; empty while the calls work. */
+    private Optional<Instant> unmarkedSince = Optional.empty();
 
     private Instant looked = Instant.EPOCH;
     private List<String> left = List.of();
@@ -79,7 +85,7 @@ public final class StrandedPods implements LeaderTask {
 
     @Override
     public void follow(ClusterView view) {
-        failingSince = Optional.empty();
+        unmarkedSince = Optional.empty();
         left = List.of();
     }
 
@@ -95,8 +101,11 @@ public final class StrandedPods implements LeaderTask {
             return;
         }
         looked = now;
-        Instant since = failingSince.orElse(now);
-        failingSince = Optional.of(since);
+        Instant since = unmarkedSince.orElse(now.plus(SPREAD));
+        unmarkedSince = Optional.of(since);
+        if (now.isBefore(since)) {
+            return;
+        }
         List<PodState> stranded =
                 view.namespacesWithPendingPods().stream()
                         .flatMap(namespace -> view.pendingPods(namespace).stream())

@@ -36,13 +36,26 @@ final class StrandedPodsTest {
 
     private final List<String> deleted = new ArrayList<>();
     private long seconds = 1000;
-    private Schedulers schedulers = Schedulers.of("").in(Schedulers.State.MISSING);
+    private Schedulers schedulers = Schedulers.of("");
     private final StrandedPods task =
             new StrandedPods(
                     pod -> deleted.add(pod.name()),
                     () -> schedulers,
                     () -> true,
                     () -> Instant.ofEpochSecond(seconds));
+
+    StrandedPodsTest() {
+        learnOfTheFailure();
+    }
+
+    private void learnOfTheFailure() {
+        schedulers = schedulers.in(Schedulers.State.MISSING);
+        lead("Warn", List.of(waiting("early", _ -> {})));
+        assertThat(deleted)
+                .as("while another instance may still mark pods")
+                .doesNotContain("early");
+        seconds += StrandedPods.SPREAD.toSeconds();
+    }
 
     /** A marked pod of the ReplicaSet web, from before the calls failed. */
     private static PodState waiting(String name, Consumer<PodState.Fields> change) {
@@ -139,7 +152,7 @@ final class StrandedPodsTest {
         assertThat(deleted).hasSize(DeletionLimit.MAX_PODS);
         assertThat(task.left()).isEmpty();
 
-        schedulers = schedulers.in(Schedulers.State.MISSING);
+        learnOfTheFailure();
         lead("Warn", List.of(waiting("web-10", pod -> pod.created = seconds + 1)));
         assertThat(deleted).last().isEqualTo("web-10");
     }

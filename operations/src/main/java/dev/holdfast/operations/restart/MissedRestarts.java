@@ -17,11 +17,11 @@ import java.util.stream.Stream;
  * restart did not bring to their data. Without that, a CronJob would take such a pod down at every
  * run.
  *
- * <p>A pod is known by its first claim, because the next pod of a Deployment has another name. It
- * is forgotten once its copies are on other nodes, it runs beside one, or the claim is gone.
+ * <p>A pod is known by its claims, because the next pod of a Deployment has another name. It is
+ * forgotten once its copies are on other nodes, it runs beside one, or its claims are gone.
  */
 public final class MissedRestarts {
-    /** Keeps the nodes that had a pod's copies, by {@code namespace/claim}. */
+    /** Keeps the nodes that had a pod's copies, by {@code namespace/claim,claim}. */
     public interface Store {
         Map<String, String> read() throws CommandFailed;
 
@@ -41,8 +41,9 @@ public final class MissedRestarts {
     }
 
     private static boolean applies(ClusterView view, String key, String before) {
-        String[] claim = key.split("/", 2);
-        return claim.length == 2
+        // The namespace, and the first claim.
+        String[] claim = key.split("[/,]", -1);
+        return claim.length >= 2
                 && view.claim(claim[0], claim[1]) != null
                 && view.podsOf(claim[0], claim[1]).stream()
                         .flatMap(name -> Stream.ofNullable(view.pod(claim[0], name)))
@@ -57,7 +58,13 @@ public final class MissedRestarts {
     }
 
     private static String key(PodState pod) {
-        return pod.namespace() + "/" + pod.claims().getFirst().claim();
+        return pod.namespace()
+                + "/"
+                + pod.claims().stream()
+                        .map(PodState.Mount::claim)
+                        .distinct()
+                        .sorted()
+                        .collect(Collectors.joining(","));
     }
 
     private static String copies(ClusterView view, PodState pod) {

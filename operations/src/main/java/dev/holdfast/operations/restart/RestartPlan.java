@@ -1,6 +1,7 @@
 package dev.holdfast.operations.restart;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
@@ -92,12 +93,19 @@ public record RestartPlan(List<Step> steps, Map<String, String> skipped, boolean
 
     private static Optional<String> leftAlone(
             Situation cluster, PodState pod, MissedRestarts missed) {
-        if (OPT_OUT.of(cluster.view(), cluster.resources(), pod).equals(Optional.of("false"))) {
-            return Optional.of("it has the annotation " + WellKnown.MOVE_TO_COPIES + "=false");
-        }
-        return Optional.of(
-                        "an earlier restart did not bring it there, and its copies have not changed since")
-                .filter(_ -> missed.has(pod));
+        return optOut(cluster, pod)
+                .or(() ->
+                        Optional.of(
+                                        "an earlier restart did not bring it there, and its copies have not changed since")
+                                .filter(_ -> missed.has(pod)));
+    }
+
+    /** Says that a pod has opted out, by its annotations as the cluster has them now. */
+    static Optional<String> optOut(Situation cluster, PodState pod) {
+        PodState latest = requireNonNullElse(cluster.view().pod(pod.namespace(), pod.name()), pod);
+        return OPT_OUT.of(cluster.view(), cluster.resources(), latest)
+                .filter("false"::equals)
+                .map(_ -> "it has the annotation " + WellKnown.MOVE_TO_COPIES + "=false");
     }
 
     private static RestartPlan of(

@@ -55,6 +55,9 @@ public final class RestartsInTurn {
         record Needless() implements Attempt {}
 
         record Refused(String why) implements Attempt {}
+
+        /** The API server has refused the eviction for good, as an admission policy does. */
+        record Denied(CommandFailed failure) implements Attempt {}
     }
 
     /**
@@ -97,6 +100,7 @@ public final class RestartsInTurn {
                                                 DrainProgress.text(patience),
                                                 step.pod().key(),
                                                 why));
+                case Attempt.Denied(CommandFailed failure) -> throw failure;
             }
         }
         return home;
@@ -111,22 +115,41 @@ public final class RestartsInTurn {
     public int runUnattended(RestartPlan plan, MissedRestarts missed) throws CommandFailed {
         int home = 0;
         for (RestartPlan.Step step : plan.steps()) {
-            // Before the eviction, because this process may not live to see the pod return.
-            missed.add(cluster.view(), step.pod());
-            switch (evictOrForget(step, missed)) {
-                case Attempt.Evicted() -> {
-                    awaitReturnOrRemember(step.pod(), missed);
-                    home++;
-                }
-                case Attempt.Needless() -> skip(step, NEEDLESS);
-                case Attempt.Refused(String why) -> skip(step, why);
+            Optional<String> absent = absence.get();
+            if (absent.isPresent()) {
+                // To wait for each pod would keep drains from their Lease.
+                progress.say(Event.note, List.of(), "Skipped all further pods: " + absent.get());
+                break;
             }
-            missed.remove(step.pod());
+            seen = cluster.look(_ -> false);
+            // A run takes long, and its first restarts may be what makes somebody opt out.
+            Optional<String> optOut = RestartPlan.optOut(seen.situation(), step.pod());
+            if (optOut.isPresent()) {
+                skip(step, optOut.get());
+            } else if (restart(step, missed)) {
+                home++;
+            }
         }
         return home;
     }
 
-    /** An eviction that fails with an error has not happened, so the next run may try again. */
+    /** Returns whether the pod is back beside its data; false if it was skipped. */
+    private boolean restart(RestartPlan.Step step, MissedRestarts missed) throws CommandFailed {
+        // Before the eviction, because this process may not live to see the pod return.
+        missed.add(seen.situation().view(), step.pod());
+        Attempt attempt = evictOrForget(step, missed);
+        switch (attempt) {
+            case Attempt.Evicted() -> awaitReturnOrRemember(step.pod(), missed);
+            case Attempt.Needless() -> skip(step, NEEDLESS);
+            case Attempt.Refused(String why) -> skip(step, why);
+            case Attempt.Denied(CommandFailed failure) ->
+                    skip(step, String.valueOf(failure.getMessage()));
+        }
+        missed.remove(step.pod());
+        return attempt instanceof Attempt.Evicted;
+    }
+
+    /** A run that fails before the eviction, for example without its Lease, has tried nothing. */
     private Attempt evictOrForget(RestartPlan.Step step, MissedRestarts missed)
             throws CommandFailed {
         try {
@@ -142,7 +165,7 @@ public final class RestartsInTurn {
         try {
             awaitReturn(pod);
         } catch (CommandFailed e) {
-            missed.add(cluster.view(), pod);
+            missed.add(seen.situation().view(), pod);
             throw e;
         }
     }
@@ -168,7 +191,11 @@ public final class RestartsInTurn {
                 refusal = objection(pod, mayPause, AffectedData.of(seen, node));
             }
             if (refusal.isEmpty()) {
-                refusal = cluster.evict(pod);
+                try {
+                    refusal = cluster.evict(pod);
+                } catch (CommandFailed e) {
+                    return new Attempt.Denied(e);
+                }
             }
             // An eviction whose answer was lost may have happened.
             if (refusal.isEmpty() || hasGone(pod)) {

@@ -12,6 +12,7 @@ import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.status.DataDistance;
 import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.VolumeState;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -40,6 +41,7 @@ final class RestartsInTurnTest {
     private final FakeCluster cluster = new FakeCluster(state);
     private final RestartPlan plan;
     private final Store store = new Store();
+    private Optional<String> absence = Optional.empty();
 
     private static final class Store implements MissedRestarts.Store {
         Map<String, String> stored = Map.of();
@@ -70,7 +72,7 @@ final class RestartsInTurnTest {
                 cluster.look(_ -> true),
                 new DrainProgress(new PrintWriter(new StringWriter()), false, cluster::now),
                 Duration.ofMinutes(5),
-                Optional::empty);
+                () -> absence);
     }
 
     private int run() throws CommandFailed {
@@ -150,7 +152,7 @@ final class RestartsInTurnTest {
         assertThat(runUnattended()).isZero();
         assertThat(cluster.evictions).containsExactly("db-0", "db-1");
 
-        state.replicated("db-0", Amount.Word.One, "a2", "a3");
+        state.copy("db-0", "a3", VolumeState.Copy.State.Current);
         assertThat(runUnattended()).isZero();
         assertThat(cluster.evictions).containsExactly("db-0", "db-1", "db-0");
         assertThat(store.stored).isEmpty();
@@ -179,11 +181,38 @@ final class RestartsInTurnTest {
     }
 
     @Test
-    void unattendedAnEvictionThatFailsWithAnErrorIsNotRemembered() {
+    void anEvictionThatAPolicyDeniesStopsAPersonAndNotTheCronJob()
+            throws CommandFailed, Unanswerable {
         cluster.forbidden.add("db-0");
+        assertStops("cannot be evicted");
 
-        assertThatThrownBy(this::runUnattended).hasMessageContaining("cannot be evicted");
+        assertThat(runUnattended()).isZero();
+        assertThat(cluster.evictions).containsExactly("db-1");
         assertThat(store.stored).isEmpty();
+    }
+
+    @Test
+    void unattendedAnOptOutDuringTheRunCounts() throws CommandFailed, Unanswerable {
+        cluster.after(
+                1,
+                () ->
+                        state.change(
+                                "db-1",
+                                pod ->
+                                        pod.annotations =
+                                                Map.of(WellKnown.MOVE_TO_COPIES, "false")));
+
+        assertThat(runUnattended()).isZero();
+        assertThat(cluster.evictions).containsExactly("db-0");
+    }
+
+    @Test
+    void unattendedARunEndsAtOnceWhenHoldfastFails() throws CommandFailed, Unanswerable {
+        cluster.after(1, () -> absence = Optional.of("Holdfast is down"));
+
+        assertThat(runUnattended()).isZero();
+        assertThat(cluster.evictions).containsExactly("db-0");
+        assertThat(cluster.elapsed()).isLessThan(Duration.ofMinutes(1));
     }
 
     @Test
