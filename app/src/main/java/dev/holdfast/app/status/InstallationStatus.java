@@ -88,7 +88,8 @@ public final class InstallationStatus {
                             namespace,
                             instances(deployment.get()),
                             holdfast.facts()
-                                    .filter(facts -> !Rollout.hasReplaced(deployment.get(), facts)),
+                                    .filter(facts ->
+                                            !ImageRollout.hasReplaced(deployment.get(), facts)),
                             now);
         } catch (KubernetesClientException e) {
             if (!ApiErrors.isForbidden(e)) {

@@ -218,6 +218,6 @@ final class InstallationStatusTest {
                         .endStatus()
                         .build();
 
-        assertThat(Rollout.hasReplaced(deployment, facts())).isEqualTo(replaced);
+        assertThat(ImageRollout.hasReplaced(deployment, facts())).isEqualTo(replaced);
     }
 }

@@ -13,13 +13,13 @@ import java.util.stream.Stream;
  * Tells whether the leader that wrote the facts has been replaced by another version, which may
  * never write any.
  */
-final class Rollout {
+final class ImageRollout {
     private static final Pattern TAG = Pattern.compile("[^@]*:v?(\\d+\\.\\d+\\.\\d+)[^/@]*(@.*)?");
 
     /** A rollout is complete while its last old pod is still ending. */
     private static final Duration GRACE = Duration.ofSeconds(10);
 
-    private Rollout() {}
+    private ImageRollout() {}
 
     /**
      * Whether the Deployment has rolled out another version since the facts were written. Its tag
