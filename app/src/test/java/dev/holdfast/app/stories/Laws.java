@@ -201,18 +201,28 @@ record Laws(World world, Random random) {
                         after = after.apply(change);
                     }
                     List<Reason> left = world.questions(after).drain(node).answer().reasons();
+                    boolean severalHere =
+                            world.view().podsOn(node).stream()
+                                            .filter(other -> other.namespace().equals(NAMESPACE))
+                                            .count()
+                                    > 1;
                     boolean forOne =
                             remedy instanceof Remedy.Uncordon
                                     && world.storage.isPresent()
-                                    && world.view().podsOn(node).stream()
-                                                    .filter(other ->
-                                                            other.namespace().equals(NAMESPACE))
-                                                    .count()
-                                            > 1
+                                    && severalHere
                                     && !left.contains(reason);
+                    boolean exemptsOne =
+                            remedy instanceof Remedy.Exempt
+                                    && severalHere
+                                    && world.view().podsOn(node).stream()
+                                            .anyMatch(other ->
+                                                    other.namespace().equals(NAMESPACE)
+                                                            && !other.ready());
                     world.check(
                             Refusals.hasEnded(reason, reasons, left)
-                                    || world.excuses(KnownFault.UNCORDON_FOR_ONE_OF_TWO, forOne),
+                                    || world.excuses(KnownFault.UNCORDON_FOR_ONE_OF_TWO, forOne)
+                                    || world.excuses(
+                                            KnownFault.EXEMPTION_FOR_ONE_OF_TWO, exemptsOne),
                             Harm.Promise.COMMAND_ENDS_REASON,
                             "%s stays as %s for %s after: %s",
                             reason,
