@@ -43,7 +43,7 @@ final class MistakesTest {
         write("appended.yaml", nodes + nodes);
         write("half.yaml", "apiVersion: v1\nitems:\n- apiVersion: v1\n  kind: Node\n");
         write("tab.yaml", "apiVersion: v1\nmetadata:\n\tname: n\n");
-        write("anchor.yaml", "apiVersion: v1\nmetadata: &m {name: n}\n");
+        write("anchor.yaml", "apiVersion: v1\nmetadata: *m\n");
         write("kubeconfig", "apiVersion: v1\nkind: Config\n");
         write(
                 "lost-authority",
@@ -107,7 +107,7 @@ final class MistakesTest {
                     survive ./appended.yaml               | 65 | appended.yaml:115: has apiVersion twice: write --- between objects
                     survive ./half.yaml                   | 65 | half.yaml:5: the list ends without its kind: the file may be truncated
                     survive ./tab.yaml                    | 65 | tab.yaml:3: found character '\\t(TAB)' that cannot start any token
-                    survive ./anchor.yaml                 | 65 | anchor.yaml:2: anchors (&m) are not read here: write the values out
+                    survive ./anchor.yaml                 | 65 | anchor.yaml:2: the alias *m has no anchor before it in its document
                     drain-check --state DEMO db/pay-9     | 65 | there is no pod db/pay-9
                     drain-check --state DEMO a9           | 65 | there is no node a9; did you mean a1?
                     drain-check --state DEMO pay-1        | 65 | there is no node pay-1; a pod is named NAMESPACE/POD

@@ -18,6 +18,7 @@ import dev.holdfast.view.ManifestObject;
 import dev.holdfast.view.ManifestObject.Use;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Rollout;
+import dev.holdfast.view.UnrenderedKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -52,6 +53,8 @@ public final class AppliedObjects implements ObjectSink {
                     "MutatingWebhookConfiguration",
                     "ValidatingWebhookConfiguration");
 
+    private static final int MOST_ERRORS = 10;
+
     private final ObjectReader reader = new ObjectReader(new StorageReader(List.of()), true);
     private final String namespace;
     private final List<Change> changes = new ArrayList<>();
@@ -62,6 +65,7 @@ public final class AppliedObjects implements ObjectSink {
     private final Map<ObjectId, ManifestObject> accounts = new LinkedHashMap<>();
     private final Map<String, List<Change>> volumes = new TreeMap<>();
     private final Set<String> otherKinds = new TreeSet<>();
+    private Optional<UnrenderedKind> unrendered = Optional.empty();
     private final List<DumpFinding> errors = new ArrayList<>();
 
     /** The resources of one database, and where the first of them stands. */
@@ -97,7 +101,8 @@ public final class AppliedObjects implements ObjectSink {
             if (use == Use.unrelated
                     && (pod.isPresent()
                             || id.kind().equals("RuntimeClass")
-                            || UnplannedPods.isBackup(id))) {
+                            || UnplannedPods.isBackup(id)
+                            || UnrenderedKind.has(id.group(), id.kind()))) {
                 use = Use.unplanned;
                 objects.add(placed);
             }
@@ -190,7 +195,12 @@ public final class AppliedObjects implements ObjectSink {
                                     .resources
                                     .put(id, object);
                         },
-                        () -> otherKinds.add(id.kind()));
+                        () -> {
+                            otherKinds.add(id.kind());
+                            if (UnrenderedKind.has(id.group(), id.kind())) {
+                                unrendered = unrendered.or(() -> UnrenderedKind.of(id.kind()));
+                            }
+                        });
         return Operators.databaseOf(object).isPresent() ? Use.planned : Use.unrelated;
     }
 
@@ -278,6 +288,11 @@ public final class AppliedObjects implements ObjectSink {
         return List.copyOf(otherKinds);
     }
 
+    /** The first kind that stands for manifests which were not given. */
+    public Optional<UnrenderedKind> unrendered() {
+        return unrendered;
+    }
+
     /**
      * What the operators do to a cluster. A resource that is wrong adds to {@link #errors}.
      *
@@ -285,13 +300,24 @@ public final class AppliedObjects implements ObjectSink {
      */
     public List<Rollout> rollouts(ClusterView view, Map<ObjectId, Map<?, ?>> present) {
         List<Rollout> rollouts = new ArrayList<>();
-        databases.forEach((id, database) -> {
+        int changed = 0;
+        for (Map.Entry<ObjectId, Database> each : databases.entrySet()) {
+            Database database = each.getValue();
             try {
-                rollouts.add(Operators.rollout(id, database.resources, present, view));
+                rollouts.add(Operators.rollout(each.getKey(), database.resources, present, view));
+                changed += rollouts.getLast().changes().size();
             } catch (MalformedObjectException e) {
-                report(e, database.file, database.line, id);
+                report(e, database.file, database.line, each.getKey());
+                // It may have made many pods before it failed.
+                if (errors.size() >= MOST_ERRORS) {
+                    break;
+                }
             }
-        });
+            if (changed > Operators.MOST_OBJECTS) {
+                report(Operators.tooMany(), database.file, database.line, each.getKey());
+                break;
+            }
+        }
         return rollouts;
     }
 

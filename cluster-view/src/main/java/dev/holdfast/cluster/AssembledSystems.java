@@ -39,7 +39,9 @@ final class AssembledSystems {
                                 profile.failover().isPresent()
                                         || profile.pods().isPresent()
                                         || profile.nodes()
-                                                .flatMap(nodes -> nodes.quorum())
+                                                .filter(nodes ->
+                                                        nodes.quorum().isPresent()
+                                                                || !nodes.closed().isEmpty())
                                                 .isPresent())
                         .toList();
     }
@@ -86,7 +88,10 @@ final class AssembledSystems {
                 profile.failover().map(StorageProfile.Failover::advice),
                 budgets(profile),
                 profile.pods().map(pods -> hosts(profile, pods)),
-                profile.runsOutside());
+                profile.runsOutside(),
+                facts(profile, StorageFact.Closed.class)
+                        .map(StorageFact.Closed::node)
+                        .collect(Collectors.toSet()));
     }
 
     private static boolean isOfSystem(StorageFact fact) {

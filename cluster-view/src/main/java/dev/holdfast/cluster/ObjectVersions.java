@@ -2,6 +2,7 @@ package dev.holdfast.cluster;
 
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObservedObject;
+import dev.holdfast.policy.DataPlacementPolicy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -81,8 +82,15 @@ record ObjectVersions(
             if (!bundled || other.version == 0) {
                 errors.accept(
                         other.finding(
-                                "is also at %s:%d with other contents, and no resourceVersion says which is newer: remove one"
-                                        .formatted(newest.file, newest.line)));
+                                "is also at %s:%d with other contents, and no resourceVersion says which is newer: remove one%s"
+                                        .formatted(
+                                                newest.file,
+                                                newest.line,
+                                                other.id.is(
+                                                                DataPlacementPolicy.GROUP,
+                                                                DataPlacementPolicy.KIND)
+                                                        ? ", or give the edited policy with --policy"
+                                                        : "")));
                 return Optional.empty();
             }
             // One state of the object, in two API versions or formats.

@@ -3,6 +3,7 @@ package dev.holdfast.cluster;
 import dev.holdfast.eviction.members.DrainedPods;
 import dev.holdfast.view.PodState;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -11,20 +12,23 @@ import java.util.Set;
  */
 final class PodLists {
     private final Set<String> namespaces = new HashSet<>();
-    private final Set<String> commonLabels = new HashSet<>();
+    private final Set<Map.Entry<String, String>> commonLabels = new HashSet<>();
     private boolean agents;
     private boolean ofAll;
 
     void see(PodState pod) {
         if (namespaces.isEmpty()) {
-            commonLabels.addAll(pod.labels().keySet());
+            commonLabels.addAll(pod.labels().entrySet());
         }
         namespaces.add(pod.namespace());
-        commonLabels.retainAll(pod.labels().keySet());
+        commonLabels.retainAll(pod.labels().entrySet());
         agents |= DrainedPods.staysOnNode(pod);
     }
 
-    /** A selector leaves a label that all pods have, and hardly a pod of a DaemonSet. */
+    /**
+     * A selector leaves a label that all pods have with the same value, and hardly a pod of a
+     * DaemonSet.
+     */
     void documentEnded() {
         ofAll |= namespaces.size() > 1 && (agents || commonLabels.isEmpty());
         namespaces.clear();

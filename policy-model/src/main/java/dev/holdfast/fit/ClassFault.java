@@ -2,6 +2,7 @@ package dev.holdfast.fit;
 
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
 import dev.holdfast.view.StorageClassState;
 import dev.holdfast.view.VolumeLayout;
 import java.util.Optional;
@@ -38,6 +39,17 @@ public record ClassFault(boolean certain, String cause) {
                 ? Optional.of(
                         of(made, false, "local-path needs volumeBindingMode: WaitForFirstConsumer"))
                 : Optional.empty();
+    }
+
+    /** A class that waits for a scheduler's choice never hears of a pod with a {@code nodeName}. */
+    public static Optional<ClassFault> ofNamedNode(PodState pod, StorageClassState made) {
+        return pod.namedNode()
+                .filter(_ -> !made.immediate())
+                .map(_ ->
+                        of(
+                                made,
+                                true,
+                                "it waits for a scheduler to choose a node, and the pod template has a nodeName"));
     }
 
     /** Creates the fault of a class. */

@@ -149,7 +149,8 @@ public record LonghornClass(ClusterView view, VolumeLayout declared) {
         }
         return Optional.of("Longhorn refuses %s for a ReadWriteMany claim".formatted(pinned))
                 .filter(_ ->
-                        claim.access() == AccessModes.MANY_NODES && !layout.has(Trait.MIGRATABLE));
+                        (claim.access() == AccessModes.MANY_NODES || layout.has(Trait.SHARED))
+                                && !layout.has(Trait.MIGRATABLE));
     }
 
     private boolean selects(List<String> selector, List<String> tags, String emptySelectsAll) {

@@ -1,9 +1,9 @@
 package dev.holdfast.fit;
 
 import dev.holdfast.fit.Obstacle.Kind;
+import dev.holdfast.replica.NodeSize;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodResources;
 import dev.holdfast.view.PodState;
@@ -85,8 +85,8 @@ public final class NodeFit {
     }
 
     /**
-     * Returns the key of a taint that keeps the pod away; empty unless all such taints go by
-     * themselves.
+     * Returns the key of a taint that keeps the pod away; empty unless no such taint is for a
+     * person to remove.
      */
     private static String passingTaint(PodState pod, NodeState node) {
         List<NodeState.Taint> against =
@@ -95,7 +95,10 @@ public final class NodeFit {
                                 !taint.effect().equals("PreferNoSchedule")
                                         && !pod.constraints().tolerates(List.of(taint)))
                         .toList();
-        return against.stream().allMatch(NodeState.Taint::goesByItself)
+        return against.stream()
+                        .allMatch(taint ->
+                                taint.goesByItself()
+                                        || taint.key().equals(NodeState.Taint.PORTWORX))
                 ? against.getFirst().key()
                 : "";
     }
@@ -177,27 +180,9 @@ public final class NodeFit {
         Map<String, Long> counted = new HashMap<>(requests);
         counted.keySet()
                 .removeIf(resource ->
-                        !node.allocatable().containsKey(resource) && isDevice(view, pod, resource));
+                        !node.allocatable().containsKey(resource)
+                                && NodeSize.isDevice(view, pod, resource));
         return counted;
-    }
-
-    /**
-     * Whether a DeviceClass serves an extended resource, or the pod runs with it on a node that
-     * does not list it.
-     */
-    static boolean isDevice(ClusterView view, PodState pod, String resource) {
-        return resource.contains("/")
-                && (view.listed()
-                                .about(ListedFact.DeviceResource.class, resource)
-                                .findAny()
-                                .isPresent()
-                        || pod.node()
-                                .map(view::node)
-                                .filter(node ->
-                                        pod.ready()
-                                                && isKnown(node)
-                                                && !node.allocatable().containsKey(resource))
-                                .isPresent());
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.holdfast.fit;
 import dev.holdfast.policy.document.Printable;
 import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.view.NodeAffinity;
+import dev.holdfast.view.NodeState;
 import java.util.Optional;
 
 /**
@@ -118,10 +119,21 @@ public record Obstacle(
             case VolumeUnavailable -> "make the volume of claim " + subject + " available";
             case TooSmall -> "ask for less " + subject;
             case Taint ->
-                    subject.isEmpty()
-                            ? "remove the taint of " + node + ", or tolerate it in the pod template"
-                            : "wait until %s has lost the temporary taint %s"
-                                    .formatted(node, Printable.escape(subject));
+                    switch (subject) {
+                        case "" ->
+                                "remove the taint of "
+                                        + node
+                                        + ", or tolerate it in the pod template";
+                        case NodeState.Taint.LOST_QUORUM ->
+                                "bring back the lost nodes of DRBD's volumes; Piraeus then removes the taint %s from %s"
+                                        .formatted(subject, node);
+                        case NodeState.Taint.PORTWORX ->
+                                "keep Stork's webhook on, which lets pods with volumes of Portworx tolerate the taint %s, or tolerate that in the pod template"
+                                        .formatted(subject);
+                        default ->
+                                "wait until %s has lost the temporary taint %s"
+                                        .formatted(node, Printable.escape(subject));
+                    };
             case NodeAffinity ->
                     "let the nodeSelector or node affinity of the pod template allow " + node;
             case Volume -> "add a node where its volumes are";

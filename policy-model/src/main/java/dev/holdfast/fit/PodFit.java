@@ -2,6 +2,7 @@ package dev.holdfast.fit;
 
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.NodeSize;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
@@ -110,7 +111,7 @@ final class PodFit {
                         affinities.unchecked().stream(),
                         volumes.unchecked(),
                         pod.needs().requests().keySet().stream()
-                                .filter(resource -> NodeFit.isDevice(view, pod, resource))
+                                .filter(resource -> NodeSize.isDevice(view, pod, resource))
                                 .sorted()
                                 .map(resource -> "which nodes have a free device for " + resource),
                         Provisioning.doubts(view, pod))

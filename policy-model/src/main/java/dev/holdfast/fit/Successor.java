@@ -32,7 +32,11 @@ public final class Successor {
 
     /** Returns the successor, which waits for a node. */
     public static PodState of(ClusterView view, PodState pod) {
-        PodState next = DataPins.without(view, PodLocality.relabelled(view, pod)).madeAnew();
+        PodState free = DataPins.without(view, PodLocality.relabelled(view, pod)).madeAnew();
+        PodState next =
+                free.namedNode().isPresent()
+                        ? free
+                        : StatefulSetState.namedNode(view, pod).map(free::namingNode).orElse(free);
         // Anybody may put the label on a pod that runs; the next pod does not have it.
         PodState plain = pod.isParked() ? next : next.withoutParkedLabel();
         return newerRevision(view, pod)

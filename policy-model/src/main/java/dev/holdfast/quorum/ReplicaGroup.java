@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,8 @@ public final class ReplicaGroup {
     private final @Nullable Dependents[] dependents;
     private final Map<Object, List<Harm>> harms = new HashMap<>();
     private long work;
+    private LongConsumer meter = _ -> {};
+    private long metered;
 
     /**
      * @param external units elsewhere that are always up
@@ -123,6 +126,12 @@ public final class ReplicaGroup {
     /** A measure, and how many of its units may be lost before the margin is 0. */
     private record Spare(Measure measure, int units) {}
 
+    /** Has a caller told of its {@link #work} after each search. Returns this group. */
+    public ReplicaGroup meteredBy(LongConsumer caller) {
+        meter = caller;
+        return this;
+    }
+
     /** How many members were looked at for all answers so far. */
     public long work() {
         return work + restarts.work();
@@ -188,6 +197,8 @@ public final class ReplicaGroup {
         }
         WorstFailure worst = new WorstFailure(this, lose.clone(), measure, failover);
         found.add(worst);
+        meter.accept(work() - metered);
+        metered = work();
         return worst;
     }
 

@@ -290,13 +290,14 @@ public final class GroupBuilder {
         ReplicaChoice choice = any ? racks.choice(units, here) : ReplicaChoice.EVERYBODY;
         int absent = Math.max(0, here - (any ? choice.size() : present()));
         return new ReplicaGroup(
-                sites.all(),
-                units,
-                choice,
-                external,
-                absent,
-                needs == null ? QuorumNeeds.of(context.role(), size()) : needs,
-                context.caps(),
-                assume);
+                        sites.all(),
+                        units,
+                        choice,
+                        external,
+                        absent,
+                        needs == null ? QuorumNeeds.of(context.role(), size()) : needs,
+                        context.caps(),
+                        assume)
+                .meteredBy(context.view().meter());
     }
 }

@@ -270,6 +270,7 @@ public final class ReportedGroup {
                         .map(size -> ReplicaChoice.of(units, size, racks.size(), rack, assume))
                         .orElse(ReplicaChoice.EVERYBODY);
         int external = group.withoutPod().size() - down.size();
-        return new ReplicaGroup(sites, units, choice, external, 0, needs(), context.caps(), assume);
+        return new ReplicaGroup(sites, units, choice, external, 0, needs(), context.caps(), assume)
+                .meteredBy(context.view().meter());
     }
 }

@@ -206,6 +206,14 @@ public final class RoleContext {
         return caps;
     }
 
+    /**
+     * Returns whether the context is for an answer about failures, and decides neither a placement
+     * nor a disruption.
+     */
+    boolean judgesFailures() {
+        return purpose == Purpose.STATE;
+    }
+
     /** Returns whether the context is for choosing a pod's node. */
     boolean placing() {
         return purpose == Purpose.PLACEMENT;

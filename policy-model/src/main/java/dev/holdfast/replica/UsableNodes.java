@@ -1,5 +1,7 @@
 package dev.holdfast.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.quorum.Assume;
@@ -12,6 +14,7 @@ import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeClasses;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.StorageClassState;
 import dev.holdfast.view.Topology;
 import dev.holdfast.view.VolumeState;
@@ -175,12 +178,18 @@ public final class UsableNodes {
                 pod.constraints(),
                 volumeAffinities(role.view(), pod),
                 drivers(role.view(), pod),
-                needsLocalCopy(role, pod) ? pod.name() + assume : "");
+                needsLocalCopy(role, pod) ? pod.name() + assume : "",
+                role.judgesFailures()
+                        ? List.of(
+                                NodeSize.key(role.view(), pod),
+                                StatefulSetState.namedNode(role.view(), pod))
+                        : "");
     }
 
     /**
      * The Ready and schedulable nodes where a member may restart: its own constraints and its
-     * volumes allow it, and they have a current copy where dataLocality is Required.
+     * volumes allow it, and they have a current copy where dataLocality is Required. For an answer
+     * about failures, they must also be large enough, and be the node that its template names.
      *
      * @param assume how copies count whose state is unknown
      */
@@ -188,6 +197,11 @@ public final class UsableNodes {
         List<DataVolume> local = PodLocality.required(role.view(), role.firstRole(pod), pod);
         List<NodeAffinity> affinities = new ArrayList<>(volumeAffinities(role.view(), pod));
         affinities.add(DataPins.without(role.view(), pod).constraints().affinity());
+        if (role.judgesFailures()) {
+            StatefulSetState.namedNode(role.view(), pod)
+                    .map(NodeAffinity::only)
+                    .ifPresent(affinities::add);
+        }
         Set<String> drivers = drivers(role.view(), pod);
         NodeClasses classes = role.view().classes(role.policy().policy());
         return matching(
@@ -201,7 +215,12 @@ public final class UsableNodes {
                             && role.isAlive(node)
                             && role.topology().cell(node) != Topology.UNKNOWN
                             && pod.constraints().tolerates(condition.taints())
-                            && local.stream().allMatch(each -> isOn(role, each, node, assume));
+                            && local.stream().allMatch(each -> isOn(role, each, node, assume))
+                            && (!role.judgesFailures()
+                                    || NodeSize.holds(
+                                            role.view(),
+                                            pod,
+                                            requireNonNull(role.view().node(node))));
                 });
     }
 

@@ -30,6 +30,11 @@ public record StartTrouble(Kind kind, PodState pod, String claim, String subject
             ToDo.of(
                     "use another StorageClass, or correct this one or its storage. To change a class, delete it and create it again");
 
+    /** What to do for a pod with a {@code nodeName} whose claim waits for a scheduler. */
+    public static final ToDo WITHOUT_NODE_NAME =
+            ToDo.of(
+                    "replace the nodeName of the pod template by a nodeSelector for kubernetes.io/hostname");
+
     /** From the gravest. Up to {@link #UNBOUND}, the pod can start on no node. */
     public enum Kind {
         NO_COPY,
@@ -41,6 +46,7 @@ public record StartTrouble(Kind kind, PodState pod, String claim, String subject
         RELEASED_VOLUME,
         NO_CLASS,
         NO_VOLUME,
+        NAMED_NODE,
         NO_DRIVER,
         NO_TAGGED_DISK,
         NO_DISK,
@@ -139,6 +145,9 @@ public record StartTrouble(Kind kind, PodState pod, String claim, String subject
                     case DELETED_CLAIM -> "claim %s is being deleted".formatted(claim);
                     case RELEASED_VOLUME -> released(claim, subject);
                     case NO_VOLUME -> "claim %s waits, because %s".formatted(claim, subject);
+                    case NAMED_NODE ->
+                            "claim %s waits for a scheduler to choose a node, and the pod has a nodeName"
+                                    .formatted(claim);
                     case NO_CLASS ->
                             "claim %s has no volume, and %s"
                                     .formatted(
@@ -211,6 +220,7 @@ public record StartTrouble(Kind kind, PodState pod, String claim, String subject
                             Kubectl.of(pod.namespace(), "describe", "pvc", claim));
             case RELEASED_VOLUME -> reserve(subject, pod.namespace(), claim);
             case NO_VOLUME -> CORRECT_CLASS;
+            case NAMED_NODE -> WITHOUT_NODE_NAME;
             case NO_CLASS ->
                     ToDo.of(
                             "create a PersistentVolume for the claim, or recreate it with a StorageClass that exists");

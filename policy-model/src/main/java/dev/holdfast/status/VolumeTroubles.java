@@ -68,6 +68,15 @@ final class VolumeTroubles {
                     .flatMap(made -> ClassFault.of(view, claim, made))
                     .ifPresent(fault -> add(Kind.NO_VOLUME, fault.cause()));
         }
+        // A scheduler names the node in the claim before it binds the pod.
+        if (pod.starting()
+                && !claim.hasPlace()
+                && claim.storageClass()
+                        .map(view::storageClass)
+                        .filter(made -> !made.immediate())
+                        .isPresent()) {
+            add(Kind.NAMED_NODE, "");
+        }
         if (data.unbound() && pod.attempted()) {
             if (data.placedFirstBy(view) != null) {
                 add(Kind.UNBOUND, "");

@@ -32,8 +32,14 @@ public record ClaimState(
      * @param size in thousandths of a byte; 0 when unknown
      * @param chooses it wants no StorageClass, or has a selector, so no volume is made for it
      * @param block it wants a device without a file system
+     * @param cloned its volume is to be a clone of another, or to be restored from a snapshot
      */
-    public record Request(long size, boolean chooses, boolean block) {
+    public record Request(long size, boolean chooses, boolean block, boolean cloned) {
+        /** Creates the request for an empty volume. */
+        public Request(long size, boolean chooses, boolean block) {
+            this(size, chooses, block, false);
+        }
+
         public static final Request UNKNOWN = new Request(0, false, false);
     }
 

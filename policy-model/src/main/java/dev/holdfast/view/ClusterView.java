@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -177,6 +178,24 @@ public final class ClusterView {
         ViewParts next = new ViewParts(parts);
         next.unread = List.copyOf(unread);
         return new ClusterView(next);
+    }
+
+    /**
+     * Returns this view for a caller that limits its own work. Views that are made from it keep the
+     * meter.
+     *
+     * @param meter is told how many members each search for a worst failure has looked at. It may
+     *     throw to end the caller's work
+     */
+    public ClusterView metered(LongConsumer meter) {
+        ViewParts next = new ViewParts(parts);
+        next.meter = meter;
+        return new ClusterView(next);
+    }
+
+    /** Returns the meter of {@link #metered}; by default one that does nothing. */
+    public LongConsumer meter() {
+        return parts.meter;
     }
 
     /** Returns what could not be read. No answer that may depend on it is a yes. */

@@ -298,6 +298,15 @@ public record NodeState(
                     && !PassingTaints.has(key);
         }
 
+        /** Portworx can set this on its storage nodes. */
+        public static final String PORTWORX = "node.portworx.io/px-storage";
+
+        /**
+         * Piraeus sets this while a volume on the node has no quorum, and sets it again if it is
+         * removed.
+         */
+        public static final String LOST_QUORUM = "drbd.linbit.com/lost-quorum";
+
         /**
          * Whether the program that has set it will remove it, or the node. A person sets {@link
          * #OUT_OF_SERVICE}.

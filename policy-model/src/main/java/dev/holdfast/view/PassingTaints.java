@@ -20,6 +20,7 @@ final class PassingTaints {
                     "node.kubernetes.io/",
                     "node.cloudprovider.kubernetes.io/",
                     "node.cilium.io/",
+                    NodeState.Taint.LOST_QUORUM,
                     // Node autoscalers
                     "karpenter.sh/",
                     "ToBeDeletedBy",

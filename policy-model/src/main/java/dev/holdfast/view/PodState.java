@@ -77,6 +77,9 @@ public record PodState(
         boolean batch,
         PodNeeds needs,
         Software software) {
+    /** No annotation of a real pod has a space in its key. */
+    private static final String NAMED_NODE = "spec nodeName";
+
     private static final Pattern ORDINAL = Pattern.compile("[0-9]{1,9}");
 
     public PodState {
@@ -249,6 +252,23 @@ public record PodState(
                         new SchedulingConstraints(
                                 terms.isEmpty() ? pin : new NodeAffinity(terms),
                                 constraints.tolerations()));
+    }
+
+    /**
+     * This pod of a template with a {@code nodeName}: no scheduler sees it, and it runs on that
+     * node or nowhere.
+     */
+    public PodState namingNode(String name) {
+        return pinnedTo(name)
+                .with(pod -> {
+                    pod.annotations = new HashMap<>(annotations);
+                    pod.annotations.put(NAMED_NODE, name);
+                });
+    }
+
+    /** Returns the node of {@link #namingNode}. */
+    public Optional<String> namedNode() {
+        return Optional.ofNullable(annotations.get(NAMED_NODE));
     }
 
     /** This pod, which may run on no node. */

@@ -199,4 +199,9 @@ public record StatefulSetState(
                         claim.madeAs(claim.name().replace(POD, pod.name()), claim.storageClass()))
                 .toList();
     }
+
+    /** Returns the {@code nodeName} of a pod's template. */
+    public static Optional<String> namedNode(ClusterView view, PodState pod) {
+        return pod.namedNode().or(() -> of(view, pod).flatMap(set -> set.template.namedNode()));
+    }
 }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param budgets absent unless the system itself removes the PodDisruptionBudgets of its pods
  * @param hosts absent unless its profile names the pods that serve copies
  * @param outside whether it may keep copies on machines that are not nodes of the cluster
+ * @param closed the names of the nodes on which it puts no new copies
  */
 public record StorageSystemState(
         String name,
@@ -28,10 +29,12 @@ public record StorageSystemState(
         Optional<String> failoverAdvice,
         Optional<Budgets> budgets,
         Optional<Hosts> hosts,
-        boolean outside) {
+        boolean outside,
+        Set<String> closed) {
     public StorageSystemState {
         voters = List.copyOf(voters);
         deletesPodsOf = Set.copyOf(deletesPodsOf);
+        closed = Set.copyOf(closed);
     }
 
     /** A node of the system's quorum. */
@@ -144,6 +147,7 @@ public record StorageSystemState(
                 failoverAdvice,
                 budgets,
                 hosts,
-                outside);
+                outside,
+                closed);
     }
 }

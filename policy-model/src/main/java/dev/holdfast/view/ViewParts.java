@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,8 @@ final class ViewParts {
 
     /** The set of namespaces whose first lists have not arrived. The empty name stands for all. */
     PersistentMap<String, String> halfRead = PersistentMap.empty();
+
+    LongConsumer meter = _ -> {};
 
     /** Until somebody tells the time, every report is stale. */
     Instant time = Instant.MAX;
@@ -96,6 +99,7 @@ final class ViewParts {
         protections = before.protections;
         halfRead = before.halfRead;
         time = before.time;
+        meter = before.meter;
         unread = before.unread;
         mounts = before.mounts;
         ended = before.ended;

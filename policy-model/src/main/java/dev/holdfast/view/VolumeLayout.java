@@ -81,6 +81,10 @@ public record VolumeLayout(
         SHARES_NODES,
         /** Copies never share a node, whatever the storage system's setting says. */
         OWN_NODES,
+        /** Copies that share a node need a disk each. */
+        OWN_DISKS,
+        /** The volume is ReadWriteMany, whatever its claim asks for. */
+        SHARED,
         /** The copies need Longhorn's disks of the type {@code block}, as its engine v2 does. */
         BLOCK_DISK,
         /** A copy takes room only as it is written. */

@@ -8,6 +8,8 @@ selector:
 resource: {group: ceph.rook.io, kind: CephCluster, plural: cephclusters}
 resources:
   blockPools: {group: ceph.rook.io, kind: CephBlockPool, plural: cephblockpools}
+  # Within forEach, the name above stands for the current pool alone.
+  allBlockPools: {group: ceph.rook.io, kind: CephBlockPool, plural: cephblockpools}
   filesystems: {group: ceph.rook.io, kind: CephFilesystem, plural: cephfilesystems}
   stores: {group: ceph.rook.io, kind: CephObjectStore, plural: cephobjectstores}
   objectZones: {group: ceph.rook.io, kind: CephObjectZone, plural: cephobjectzones}
@@ -35,7 +37,7 @@ values:
 - {name: poolName, from: [{resource: item, path: name}, {value: item}]}
 - {name: active, from: [{resource: item, path: spec.metadataServer.activeCount, unset: 1}]}
 # All pools.
-- {name: blockNames, from: [{resource: blockPools, path: metadata.name, take: All}]}
+- {name: blockNames, from: [{resource: allBlockPools, path: metadata.name, take: All}]}
 - {name: blockPoolCount, from: [{resource: blockPools, path: metadata.name, take: Count}, &none {value: "0"}]}
 - {name: filesystemCount, from: [{resource: filesystems, path: spec.metadataPool, take: Count}, *none]}
 - name: storeCount

@@ -36,12 +36,12 @@ public final class OldGeneration implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(OldGeneration.class);
 
-    private final Optional<MemoryPoolMXBean> pool =
+    private static final Optional<MemoryPoolMXBean> POOL =
             ManagementFactory.getMemoryPoolMXBeans().stream()
                     .filter(each -> Set.of(SERIAL_OLD, G1_OLD).contains(each.getName()))
                     .findFirst();
     private final Optional<MemoryPoolMXBean> serial =
-            pool.filter(old -> old.getName().equals(SERIAL_OLD));
+            POOL.filter(old -> old.getName().equals(SERIAL_OLD));
     private final NotificationListener listener = this::onNotification;
 
     private volatile boolean warned;
@@ -52,13 +52,13 @@ public final class OldGeneration implements AutoCloseable {
     /** Watches the old generation until it is closed. */
     public static OldGeneration watch(MeterRegistry registry) {
         OldGeneration watch = new OldGeneration();
-        Gauge.builder("holdfast.memory.live.ratio", watch::liveShare)
+        Gauge.builder("holdfast.memory.live.ratio", OldGeneration::liveShare)
                 .description(
                         "The share of the heap's limit that the last collection of old objects left in use")
                 .register(registry);
         memory().addNotificationListener(watch.listener, null, null);
         // The JVM then reports each collection of the old generation.
-        watch.pool.ifPresent(old -> old.setCollectionUsageThreshold(1));
+        POOL.ifPresent(old -> old.setCollectionUsageThreshold(1));
         watch.setLimit();
         return watch;
     }
@@ -89,6 +89,18 @@ public final class OldGeneration implements AutoCloseable {
         });
     }
 
+    /**
+     * Whether live data nearly fills the heap. Work that can be refused should end then, before all
+     * calls stall.
+     */
+    public static boolean isNearlyFull() {
+        // The last collection may be long ago, and what filled the heap then may be gone.
+        return liveShare() >= LOW_MEMORY
+                && POOL.map(MemoryPoolMXBean::getUsage)
+                        .filter(usage -> usage.getUsed() >= LOW_MEMORY * usage.getMax())
+                        .isPresent();
+    }
+
     private void warnIfLow() {
         boolean isLow = liveShare() >= LOW_MEMORY;
         if (isLow && !warned) {
@@ -112,8 +124,8 @@ public final class OldGeneration implements AutoCloseable {
     }
 
     /** The share of the old generation's limit that its last collection left in use. */
-    private double liveShare() {
-        return pool.filter(old -> old.getUsage().getMax() > 0)
+    private static double liveShare() {
+        return POOL.filter(old -> old.getUsage().getMax() > 0)
                 .map(old -> (double) old.getCollectionUsage().getUsed() / old.getUsage().getMax())
                 .orElse(Double.NaN);
     }

@@ -4,12 +4,10 @@ import dev.holdfast.dryrun.Printout;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.exit.CommandFailed;
-import dev.holdfast.exit.ExitCode;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,9 +39,7 @@ public final class AdviseCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandFailed, Unanswerable {
         PrintWriter err = spec.commandLine().getErr();
-        Questions cluster =
-                source.asInstalled(
-                        source.judged(files, Optional.empty(), ExitCode.DATA, err), files);
+        Questions cluster = source.asInstalled(source.judgedInNamespace(files, err), files);
         return output.print(
                 spec.commandLine().getOut(),
                 err,

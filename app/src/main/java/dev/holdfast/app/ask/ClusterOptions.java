@@ -8,6 +8,7 @@ import dev.holdfast.controller.webhook.InstalledLocality;
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.dryrun.situation.NamespaceScope;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
@@ -370,6 +371,22 @@ final class ClusterOptions {
                             + "; give a policy with --policy FILE, or a preset with --preset FILE");
         }
         return cluster;
+    }
+
+    /**
+     * Reads the cluster as {@link #judged} does. A dump is read whole, and {@code -n} chooses the
+     * databases that answers show.
+     */
+    Questions judgedInNamespace(List<Path> more, PrintWriter err) throws CommandFailed {
+        if (isLive(more)) {
+            return judged(more, Optional.empty(), ExitCode.DATA, err);
+        }
+        Questions whole = judged(more, Optional.of(""), ExitCode.DATA, err);
+        return namespace()
+                .map(name ->
+                        new Questions(
+                                whole.situation().with(NamespaceScope.askedFor(List.of(name)))))
+                .orElse(whole);
     }
 
     private List<Preset> presets() throws CommandFailed {

@@ -12,7 +12,6 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,7 +53,7 @@ public final class InitCommand implements Callable<Integer> {
     public Integer call() throws CommandFailed, Unanswerable {
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
-        Questions cluster = source.judged(files, Optional.empty(), ExitCode.DATA, err);
+        Questions cluster = source.judgedInNamespace(files, err);
         NamespaceScope coverage = cluster.situation().coverage();
         Init init = cluster.init(enforce ? Enforcement.Enforce : Enforcement.Warn);
         if (!init.guesses().isEmpty()) {

@@ -72,7 +72,22 @@ record LintedPolicies(
     private static LintedPolicies ofCluster(List<Path> state, StateOptions options, PrintWriter err)
             throws CommandFailed {
         ClusterState cluster = cluster(state, Set.of(), options, err);
-        return of(cluster.read(), viewOf(cluster), cluster.questions().situation().coverage());
+        // A dump is read whole, and -n chooses from its policies.
+        LintedPolicies all =
+                of(cluster.read(), viewOf(cluster), cluster.questions().situation().coverage());
+        return options.namespace().filter(_ -> !state.isEmpty()).map(all::in).orElse(all);
+    }
+
+    private LintedPolicies in(String namespace) {
+        NamespaceScope chosen = NamespaceScope.askedFor(List.of(namespace));
+        SortedMap<String, List<Lint.Item>> its = new TreeMap<>(reports);
+        its.keySet().removeIf(key -> !chosen.shows(key));
+        return new LintedPolicies(
+                view,
+                policies.stream().filter(policy -> chosen.shows(policy.key())).toList(),
+                unreadable.stream().filter(item -> chosen.shows(item.policy())).toList(),
+                its,
+                chosen);
     }
 
     /** The files are checked against a cluster only if an option or an argument names one. */
@@ -106,7 +121,13 @@ record LintedPolicies(
             List<Path> state, Set<String> wanted, StateOptions options, PrintWriter err)
             throws CommandFailed {
         ClusterState cluster =
-                options.state(state, Optional.empty(), wanted, List.of(), false, err);
+                options.state(
+                        state,
+                        state.isEmpty() ? Optional.empty() : Optional.of(""),
+                        wanted,
+                        List.of(),
+                        false,
+                        err);
         var _ = checked(whole(cluster.read()));
         return cluster;
     }

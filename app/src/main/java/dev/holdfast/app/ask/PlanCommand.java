@@ -265,7 +265,14 @@ public final class PlanCommand implements Callable<Integer> {
                                     ? ""
                                     : ". It has "
                                             + Wording.names(objects.otherKinds())
-                                            + ". If these make a database, install it and run holdfast survive"));
+                                            + objects.unrendered()
+                                                    .map(kind ->
+                                                            ". To judge its %s, %s"
+                                                                    .formatted(
+                                                                            kind,
+                                                                            kind.howToRender()))
+                                                    .orElse(
+                                                            ". If these make a database, install it and run holdfast survive")));
         }
         return objects;
     }

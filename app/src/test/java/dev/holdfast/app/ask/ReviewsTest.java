@@ -24,6 +24,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -65,6 +66,27 @@ final class ReviewsTest {
 
     private static Situation running() {
         throw new AssertionError("the running cluster was asked");
+    }
+
+    @Test
+    void aRunningDryRunEndsWith503OnceMemoryIsLow() throws IOException {
+        AtomicInteger looks = new AtomicInteger();
+        PlacementReviews starved =
+                new PlacementReviews(
+                        new ReviewObjects(Dump.Options.defaults().profiles(), List.of()),
+                        () -> looks.incrementAndGet() > 1);
+
+        Reply reply =
+                starved.answer(
+                        review(Map.of("state", list("demo/cluster"), "apply", list("store.yaml")))
+                                .getBytes(StandardCharsets.UTF_8),
+                        AnswerFields.ALL,
+                        Evidence.NONE,
+                        _ -> {},
+                        ReviewsTest::running);
+
+        assertThat(reply.status()).isEqualTo(503);
+        assertThat(new String(reply.body(), StandardCharsets.UTF_8)).contains("short of memory");
     }
 
     @Test

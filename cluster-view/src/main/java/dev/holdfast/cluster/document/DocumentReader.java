@@ -52,14 +52,10 @@ public final class DocumentReader {
     /**
      * Our own limit of bytes is the guard; the library's own would refuse every dump above 3 MB.
      */
-    private static final TokenStreamFactory YAML =
-            strict(
-                            YAMLFactory.builder()
-                                    .loadSettings(
-                                            LoadSettings.builder()
-                                                    .setCodePointLimit(Integer.MAX_VALUE)
-                                                    .setBufferSize(YAML_BUFFER)
-                                                    .build()))
+    private static final LoadSettings YAML =
+            LoadSettings.builder()
+                    .setCodePointLimit(Integer.MAX_VALUE)
+                    .setBufferSize(YAML_BUFFER)
                     .build();
 
     private static final TokenStreamFactory JSON = strict(JsonFactory.builder()).build();
@@ -85,7 +81,7 @@ public final class DocumentReader {
             throws UnreadableDocumentException {
         try {
             InputStream plain = new ByteLimit(unpacked(buffered(in)), maxBytes);
-            parse(buffered(plain), name, sink);
+            parse(buffered(plain), name, maxBytes, sink);
         } catch (UnreadableDocumentException e) {
             throw e;
         } catch (IOException e) {
@@ -93,7 +89,8 @@ public final class DocumentReader {
         }
     }
 
-    private static void parse(InputStream text, String name, ObjectSink sink) throws IOException {
+    private static void parse(InputStream text, String name, long maxBytes, ObjectSink sink)
+            throws IOException {
 
         boolean json = looksLikeJson(text);
         Charset charset = isUtf16(text) ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
@@ -109,7 +106,7 @@ public final class DocumentReader {
         }
         Optional<InputStream> yaml = json ? documents.yaml() : Optional.of(text);
         if (yaml.isPresent()) {
-            parse(() -> yaml(yaml.get(), charset), name, failures, sink);
+            parse(() -> yaml(yaml.get(), charset, maxBytes), name, failures, sink);
         }
     }
 
@@ -129,12 +126,14 @@ public final class DocumentReader {
         return buffered(unpacked(buffered(in)));
     }
 
-    private static JsonParser yaml(InputStream text, Charset charset) {
+    private static JsonParser yaml(InputStream text, Charset charset, long maxBytes) {
+        TokenStreamFactory yaml =
+                new AliasParser.Factory(strict(YAMLFactory.builder().loadSettings(YAML)), maxBytes);
         InputStream lines = new ShortLines(text, LONGEST_LINE);
         return charset.equals(StandardCharsets.UTF_16)
-                ? YAML.createParser(
+                ? yaml.createParser(
                         ObjectReadContext.empty(), new InputStreamReader(lines, charset))
-                : YAML.createParser(ObjectReadContext.empty(), lines);
+                : yaml.createParser(ObjectReadContext.empty(), lines);
     }
 
     /** As PowerShell's {@code >} writes it. JSON's parser sees this itself. */

@@ -4,6 +4,9 @@ import dev.holdfast.kube.UnreadFields;
 import dev.holdfast.policy.document.Printable;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +20,8 @@ import tools.jackson.core.TokenStreamContext;
 import tools.jackson.dataformat.yaml.YAMLParser;
 
 /**
- * Plain trees from a token stream. YAML anchors, aliases and merge keys are refused: Jackson gives
- * an alias as the anchor's name, which would silently be a wrong value.
+ * Builds plain trees of maps and lists from the tokens of JSON, or of an {@link AliasParser}. It
+ * applies YAML's merge keys.
  */
 final class TreeParser {
     /** Fields that hold what people write, in which any character may stand. */
@@ -28,6 +31,10 @@ final class TreeParser {
     private final JsonParser parser;
     private final ParserFailures failures;
     private final ObjectSink sink;
+
+    /** The fields that objects have from a merge key. */
+    private final IdentityHashMap<Map<String, Object>, Set<String>> merged =
+            new IdentityHashMap<>();
 
     /**
      * @param sink is told of invisible characters
@@ -76,33 +83,13 @@ final class TreeParser {
     }
 
     /** The next token, null at the end. */
-    @Nullable JsonToken next() throws IOException {
-        @Nullable JsonToken token = parser.nextToken();
-        if (token != null && parser instanceof YAMLParser yaml) {
-            refuseReferences(yaml);
-        }
-        return token;
-    }
-
-    private void refuseReferences(YAMLParser yaml) throws IOException {
-        if (yaml.isCurrentAlias()) {
-            throw refused("aliases (*name) are not read here: write the value out");
-        }
-        if (yaml.getObjectId() != null) {
-            throw refused(
-                    "anchors (&"
-                            + yaml.getObjectId()
-                            + ") are not read here: write the values out");
-        }
+    @Nullable JsonToken next() {
+        return parser.nextToken();
     }
 
     /** The name that the parser stands at. */
-    String name() throws IOException {
-        String name = parser.currentName();
-        if (name.equals("<<")) {
-            throw refused("merge keys (<<) are not read here: write the fields out");
-        }
-        return checked(name);
+    String name() {
+        return checked(parser.currentName());
     }
 
     /** The Kubernetes object that the parser stands at the beginning of. */
@@ -145,6 +132,13 @@ final class TreeParser {
      * @param value null is an absent field, as the API server has it
      */
     void put(Map<String, Object> object, String name, @Nullable Object value) throws IOException {
+        if (name.equals("<<") && !isJson()) {
+            merge(object, value);
+            return;
+        }
+        if (!merged.isEmpty() && merged.containsKey(object) && merged.get(object).remove(name)) {
+            object.remove(name);
+        }
         if (value != null && object.put(name, value) != null) {
             // Two outputs of kubectl in one file, as >> makes them.
             throw refused(
@@ -152,6 +146,24 @@ final class TreeParser {
                             + name
                             + " twice"
                             + (name.equals("apiVersion") ? ": write --- between objects" : ""));
+        }
+    }
+
+    /**
+     * As in kubectl, a merge replaces the fields before it, and the fields after it replace those
+     * of the merge. Of several objects in one merge, the first wins.
+     */
+    private void merge(Map<String, Object> object, @Nullable Object value) throws IOException {
+        List<?> sources =
+                value instanceof List<?> several ? several : Collections.singletonList(value);
+        for (Object source : sources.reversed()) {
+            if (!(source instanceof Map<?, ?> fields)) {
+                throw refused("a merge key (<<) needs an object, or a list of objects");
+            }
+            fields.forEach((name, field) -> {
+                object.put(name.toString(), field);
+                merged.computeIfAbsent(object, _ -> new HashSet<>()).add(name.toString());
+            });
         }
     }
 

@@ -5,6 +5,8 @@ import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.StorkKey;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reads a core/v1 PersistentVolumeClaim. */
 final class ClaimReader {
@@ -57,7 +59,16 @@ final class ClaimReader {
                         PodRequests.amount(spec.at("resources").at("requests").at("storage")),
                         (ofClass.isPresent() && ofClass.text().isEmpty())
                                 || spec.at("selector").isPresent(),
-                        isBlock(spec)));
+                        isBlock(spec),
+                        isCloned(spec)));
+    }
+
+    /** A populator, the third kind of source, fills an ordinary new volume. */
+    private static boolean isCloned(Field spec) {
+        return !spec.at("volumeName").isPresent()
+                && Stream.of("dataSource", "dataSourceRef")
+                        .map(field -> spec.at(field).at("kind").text())
+                        .anyMatch(Set.of("PersistentVolumeClaim", "VolumeSnapshot")::contains);
     }
 
     /** For the spec of a claim or a volume. */

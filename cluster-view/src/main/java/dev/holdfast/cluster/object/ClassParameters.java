@@ -78,6 +78,13 @@ final class ClassParameters {
         return value;
     }
 
+    /** Notes a value that the driver refuses. Any other is still to be taken. */
+    void refuse(String key, Predicate<String> wrong) {
+        if (!take(key, wrong).isEmpty()) {
+            invalid.add(quoted(key));
+        }
+    }
+
     /**
      * Notes that the driver refuses an empty value for these. For all others it counts as absent.
      */

@@ -10,7 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads the parameters of a StorageClass that tell how many copies a new volume gets, and where.
@@ -22,15 +26,15 @@ final class LayoutReader {
     private static final String HARMLESS_IN_LONGHORN =
             """
             staleReplicaTimeout fsType mkfsParams nfsOptions encrypted disableRevisionCounter
-            unmapMarkSnapChainRemoved freezeFilesystemForSnapshot recurringJobSelector recurringJobs
-            backupTargetName backupBlockSize fromBackup frontend ublk* nvmeTcpNrIoQueues share exclusive
-            replicaAutoBalance replicaDiskSoftAntiAffinity
+            unmapMarkSnapChainRemoved freezeFilesystemForSnapshot strictTopology
+            backupTargetName backupBlockSize fromBackup ublk* nvmeTcpNrIoQueues exclusive
+            shareType shareManagerNodeSelector shareManagerTolerations
             """;
 
     /** From mayastor-control-plane, {@code csi-driver/src/context.rs}. */
     private static final String HARMLESS_IN_MAYASTOR =
             """
-            protocol fsType fsId ioTimeout nvme* cloneFsIdAsVolumeId maxSnapshots quiesceFs formatOptions
+            fsType fsId ioTimeout nvme* cloneFsIdAsVolumeId maxSnapshots quiesceFs formatOptions
             overrideGlobalFormatOpts
             """;
 
@@ -49,10 +53,19 @@ final class LayoutReader {
             volumeNamePrefix snapshotNamePrefix mounter encrypt* integrityMode imageFeatures imageFormat
             mkfsOptions tryOtherMounters mapOptions unmapOptions cephLog* stripeUnit stripeCount objectSize
             base* max* iopsPerGiB readIopsPerGiB writeIopsPerGiB bpsPerGiB readBpsPerGiB writeBpsPerGiB
-            kernelMountOptions fuseMountOptions backingSnapshot
+            kernelMountOptions fuseMountOptions backingSnapshot compression_*
             """;
 
     private static final Set<String> SWITCH = Set.of("ignored", "enabled", "disabled");
+    private static final Set<String> FRONTENDS = Set.of("blockdev", "iscsi");
+    private static final Set<String> FRONTENDS_OF_V2 = Set.of("blockdev", "iscsi", "nvmf", "ublk");
+
+    /** What Go's strconv.ParseBool takes. */
+    private static final Set<String> TRUE = Set.of("1", "t", "T", "true", "True", "TRUE");
+
+    private static final Set<String> FALSE = Set.of("0", "f", "F", "false", "False", "FALSE");
+    private static final Pattern TAG =
+            Pattern.compile("([-.a-z0-9]{1,253}/)?[A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?");
     private static final int MOST_LONGHORN_REPLICAS = 20;
 
     private LayoutReader() {}
@@ -99,8 +112,23 @@ final class LayoutReader {
             case "disabled" -> traits.add(Trait.OWN_NODES);
             default -> {}
         }
+        if (given.require("replicaDiskSoftAntiAffinity", SWITCH::contains).equals("disabled")) {
+            traits.add(Trait.OWN_DISKS);
+        }
         if (given.take("dataEngine", Set.of("v1", "v2")).equals("v2")) {
             traits.add(Trait.BLOCK_DISK);
+        }
+        given.require(
+                "frontend",
+                (traits.contains(Trait.BLOCK_DISK) ? FRONTENDS_OF_V2 : FRONTENDS)::contains);
+        given.require(
+                "replicaAutoBalance",
+                Set.of("ignored", "disabled", "least-effort", "best-effort")::contains);
+        given.require("recurringJobSelector", LayoutReader::isJsonList);
+        given.require("recurringJobs", LayoutReader::isJsonList);
+        if (TRUE.contains(
+                given.require("share", text -> TRUE.contains(text) || FALSE.contains(text)))) {
+            traits.add(Trait.SHARED);
         }
         if (given.take("migratable").equals("true")) {
             traits.add(Trait.MIGRATABLE);
@@ -111,15 +139,31 @@ final class LayoutReader {
                                 "numberOfReplicas",
                                 text -> isCount(text) && count(text, 0) <= MOST_LONGHORN_REPLICAS),
                         0);
-        Places places =
-                Places.overZones(
-                        words(given.take("nodeSelector", LayoutReader::isShort)),
-                        words(given.take("diskSelector", LayoutReader::isShort)));
+        Places places = Places.overZones(tags(given, "nodeSelector"), tags(given, "diskSelector"));
         return layout(VolumeLayout.LONGHORN, copies, traits, places, given);
+    }
+
+    /**
+     * Longhorn splits at commas only, and refuses a tag that is no qualified name, such as one with
+     * a space.
+     */
+    private static List<String> tags(ClassParameters given, String key) {
+        given.refuse(key, list -> !Stream.of(list.split(",", -1)).allMatch(TAG.asMatchPredicate()));
+        return words(given.take(key, LayoutReader::isShort));
+    }
+
+    private static boolean isJsonList(String text) {
+        try {
+            JsonNode tree = JsonMapper.shared().readTree(text);
+            return tree.isArray() || tree.isNull();
+        } catch (JacksonException _) {
+            return false;
+        }
     }
 
     private static VolumeLayout mayastor(ClassParameters given) {
         given.ignore(HARMLESS_IN_MAYASTOR);
+        given.require("protocol", "nvmf"::equals);
         given.requireNotEmpty("repl");
         given.take("stsAffinityGroup", Set.of("false"));
         given.take("encrypted", Set.of("false"));

@@ -22,12 +22,13 @@ final class StatefulSetReader {
         String namespace = Metadata.namespace(statefulSet);
         List<ClaimState> claims = new ArrayList<>();
         List<Field> claimTemplates = spec.at("volumeClaimTemplates").items();
-        PodState template =
+        PodState read =
                 PodReader.read(
                         spec.at("template"),
                         namespace,
                         StatefulSetState.POD,
                         claimTemplates.isEmpty() ? HostPaths.ALL : HostPaths.NONE);
+        PodState template = read.node().map(read.madeAnew()::namingNode).orElse(read);
         List<PodState.Mount> mounts = new ArrayList<>(template.claims());
         List<String> notModelled = new ArrayList<>(template.needs().notModelled());
         for (Field claim : claimTemplates) {

@@ -303,7 +303,7 @@ public final class WorkloadManifest {
                                             read.claims().isEmpty() ? paths : HostPaths.NONE);
                             pod.software = SoftwareReader.read(template);
                         });
-        return read.node().map(made::pinnedTo).orElse(made);
+        return read.node().map(made::namingNode).orElse(made);
     }
 
     private List<ClaimState> claims(PodState pod) {

@@ -123,6 +123,14 @@ final class OperatorPlan {
             SortedMap<Integer, PodState> running,
             Collection<Integer> wanted,
             PodTemplate template) {
+        if (changes.size()
+                        + wanted.size()
+                                * (1L
+                                        + template.claims().size()
+                                        + template.spec().at("volumes").items().size() / 10)
+                > Operators.MOST_OBJECTS) {
+            throw Operators.tooMany();
+        }
         owners.add(owner.name());
         include(running.values());
         @Nullable StatefulSetState statefulSet = view.owner(database.namespace(), owner.name());

@@ -11,6 +11,12 @@ import java.util.Optional;
 
 /** The operators whose resources a plan takes: CloudNativePG, Strimzi and ECK. */
 public final class Operators {
+    /**
+     * The pods and claims that the resources of one plan may make. They are made before the plan
+     * counts its steps.
+     */
+    public static final int MOST_OBJECTS = 10_000;
+
     private Operators() {}
 
     /** What a plan reads of a resource that is in the cluster. */
@@ -54,5 +60,13 @@ public final class Operators {
             default -> new StrimziPods(database, applied, present, reconciler).reconcile();
         }
         return reconciler.rollout();
+    }
+
+    /** Returns the error for resources that make more than {@link #MOST_OBJECTS}. */
+    public static MalformedObjectException tooMany() {
+        return new MalformedObjectException(
+                "spec",
+                "is too many for one question: the operators' resources make more than %d pods and claims"
+                        .formatted(MOST_OBJECTS));
     }
 }

@@ -117,3 +117,6 @@ nodes:
   - {path: connection_status, notIn: [ONLINE]}
   - {path: connection_status, is: Absent}
   - {path: flags, has: [EVICTED]}
+  closed:
+  - {path: flags, has: [EVACUATE]}
+  - {path: props.AutoplaceTarget, in: ["false"]}

@@ -79,3 +79,4 @@ nodes:
   down:
   - {path: state.status, notIn: [Online]}
   - {path: state, is: Absent}
+  closed: [{path: spec.cordondrainstate, is: NotEmpty}]

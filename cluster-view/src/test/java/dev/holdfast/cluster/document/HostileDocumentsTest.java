@@ -25,10 +25,9 @@ class HostileDocumentsTest {
             delimiter = '|',
             quoteCharacter = '"',
             value = {
-                "anchor | a: 1\\nb: &x [1]\\n | dump:2: anchors (&x)",
-                "alias | kind: X\\nb: *x\\n | aliases",
-                "alias bomb | a: &a [x, x]\\nb: &b [*a, *a]\\n | dump:1: anchors (&a)",
-                "merge key | a: {<<: {b: 1}} | merge keys",
+                "alias | kind: X\\nb: *x\\n | dump:2: the alias *x has no anchor",
+                "alias inside its anchor | a: &a [*a] | the alias *a has no anchor",
+                "merge of a number | a: {<<: 1} | <<",
                 "duplicate key | kind: X\\nspec: {a: 1, a: 2}\\n | a",
                 "duplicate key in JSON | {\"kind\":\"X\",\"kind\":\"Y\"} | kind",
                 "text | just text | kubectl get needs -o yaml",
@@ -136,6 +135,49 @@ class HostileDocumentsTest {
         assertThat(read("# nothing\n---\n---\nkind: X\n---\n".getBytes(StandardCharsets.UTF_8)))
                 .containsExactly(Map.of("kind", "X"));
         assertThat(read(new byte[0])).isEmpty();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "alias | b: *a | b: {x: 1, y: 2}",
+                "a later key overrides a merge | b: {<<: *a, x: 3} | b: {x: 3, y: 2}",
+                "a merge overrides an earlier key | b: {x: 3, <<: *a} | b: {x: 1, y: 2}",
+                "the first of several merges wins | b: {<<: [{x: 4}, *a]} | b: {x: 4, y: 2}",
+                "an anchor is defined again | b: [&a 5, *a] | b: [5, 5]"
+            })
+    void aliasesAndMergeKeysMeanWhatTheyMeanToKubectl(String name, String text, String expanded)
+            throws IOException {
+        assertThat(read(("kind: X\na: &a {x: 1, y: 2}\n" + text).getBytes(StandardCharsets.UTF_8)))
+                .isEqualTo(
+                        read(
+                                ("kind: X\na: {x: 1, y: 2}\n" + expanded)
+                                        .getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @Test
+    void nestedAliasesAreRefusedBeforeTheyFillTheMemory() {
+        StringBuilder text = new StringBuilder("kind: X\na0: &a0 [x, x]\n");
+        for (int i = 1; i < 60; i++) {
+            text.append("a%1$d: &a%1$d [*a%2$d, *a%2$d]\n".formatted(i, i - 1));
+        }
+
+        assertThatThrownBy(() -> read(text.toString().getBytes(StandardCharsets.UTF_8)))
+                .isInstanceOf(UnreadableDocumentException.class)
+                .hasMessageContaining("its aliases (*name) expand it by more than 4096 KiB");
+    }
+
+    @Test
+    void theLimitOfDepthCountsWhatAliasesAdd() {
+        StringBuilder text = new StringBuilder("kind: X\na0: &a0 x\n");
+        for (int i = 1; i < 100; i++) {
+            text.append("a%1$d: &a%1$d [[[[[[[[[[*a%2$d]]]]]]]]]]\n".formatted(i, i - 1));
+        }
+
+        assertThatThrownBy(() -> read(text.toString().getBytes(StandardCharsets.UTF_8)))
+                .isInstanceOf(UnreadableDocumentException.class)
+                .hasMessageContaining("nesting depth");
     }
 
     private static List<Map<String, Object>> read(byte[] bytes) throws IOException {

@@ -7,14 +7,18 @@ import dev.holdfast.eviction.storage.JointDrain;
 import dev.holdfast.eviction.storage.NodeDrain;
 import dev.holdfast.eviction.storage.StorageDrain;
 import dev.holdfast.eviction.volume.CopyMoves;
+import dev.holdfast.eviction.volume.VolumeRepair;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.facts.NodeAutoscalers;
 import dev.holdfast.reason.Reason;
+import dev.holdfast.reason.Remedy;
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.whatif.Successors;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +50,7 @@ public final class DrainAssessor {
     private final Successors successors;
     private @Nullable JointDrain none;
     private @Nullable Set<String> givingUpCopies;
+    private @Nullable List<VolumeRepair> rebuilding;
 
     /**
      * Whether all pods of some nodes may be evicted at once, now.
@@ -143,6 +148,18 @@ public final class DrainAssessor {
                                                 .anyMatch(DataVolume::isOnOneNode)));
     }
 
+    private List<VolumeRepair> rebuilding() {
+        if (rebuilding == null) {
+            List<VolumeRepair> found = new ArrayList<>();
+            view.forEachVolume(volume ->
+                    VolumeRepair.of(view, volume)
+                            .filter(VolumeRepair::isRebuilding)
+                            .ifPresent(found::add));
+            rebuilding = found;
+        }
+        return rebuilding;
+    }
+
     StorageDrain copies() {
         return storage;
     }
@@ -189,7 +206,10 @@ public final class DrainAssessor {
         private Verdict given(EvictionAnswer data) {
             List<Verdict> parts =
                     List.of(
-                            new Verdict(Kind.DATA_AT_RISK, data),
+                            new Verdict(
+                                    Kind.DATA_AT_RISK,
+                                    data.withReasons(this::withoutUncordonOfOwn)
+                                            .and(lastCopies(data))),
                             new Verdict(Kind.NODES_UNREAD, unknown.onlyOf(nodes)),
                             new Verdict(Kind.CLUSTER_UNREAD, unknown.of(List.of())),
                             new Verdict(Kind.POD_STAYS_PENDING, ofSuccessors()));
@@ -200,6 +220,52 @@ public final class DrainAssessor {
                             .map(Verdict::kind)
                             .orElse(Kind.ALLOWED),
                     EvictionAnswer.ofAll(parts.stream().map(Verdict::answer).toList()));
+        }
+
+        /** The drain itself cordons its nodes, so to uncordon one of them is no way out. */
+        private Reason withoutUncordonOfOwn(Reason reason) {
+            return new Reason(
+                    reason.code(),
+                    reason.message(),
+                    reason.field(),
+                    reason.remedies().stream()
+                            .map(remedy ->
+                                    remedy instanceof Remedy.Uncordon(String node)
+                                                    && nodes.contains(node)
+                                            ? new Remedy.InWords(
+                                                    "drain the nodes one after the other, and uncordon each before the next")
+                                            : remedy)
+                            .distinct()
+                            .toList());
+        }
+
+        /** Warns of the volumes that have lost a copy already, and would be left with one. */
+        private EvictionAnswer lastCopies(EvictionAnswer data) {
+            List<String> claims =
+                    !data.allowed()
+                            ? List.of()
+                            : rebuilding().stream()
+                                    .filter(volume ->
+                                            volume.listed().serving().anyMatch(nodes::contains)
+                                                    && volume.listed()
+                                                                    .serving()
+                                                                    .filter(host ->
+                                                                            !nodes.contains(host)
+                                                                                    && volume.listed()
+                                                                                            .runs(
+                                                                                                    view,
+                                                                                                    host))
+                                                                    .count()
+                                                            == 1)
+                                    .map(VolumeRepair::subject)
+                                    .sorted()
+                                    .toList();
+            return claims.isEmpty()
+                    ? EvictionAnswer.ALLOWED
+                    : EvictionAnswer.warning(
+                            List.of(
+                                    "%s would have only one current copy until its rebuild ends"
+                                            .formatted(Wording.names(claims))));
         }
 
         private EvictionAnswer ofSuccessors() {

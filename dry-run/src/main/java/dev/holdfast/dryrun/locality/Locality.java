@@ -85,7 +85,11 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
         List<OfPod> rest = new ArrayList<>();
         view.forEachPod(pod -> {
             List<DataVolume> volumes =
-                    DataVolume.allOf(view, pod).stream().filter(Locality::isReplicated).toList();
+                    DataVolume.allOf(view, pod).stream()
+                            .filter(data ->
+                                    isReplicated(data)
+                                            || (pod.node().isPresent() && isUnread(data)))
+                            .toList();
             if (!volumes.isEmpty()
                     && !pod.finished()
                     && !pod.terminating()
@@ -152,6 +156,14 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
                 ? listed.wanted() > 1
                         || !NamedPlaces.of(data.affinity()).isOne(NamedPlaces.Kind.Nodes)
                 : data.copies() instanceof VolumeState.Copies.Unknown unknown && unknown.silent();
+    }
+
+    /**
+     * A dump may lack the claim or the volume of a pod that runs. Nothing then says that it is not
+     * replicated.
+     */
+    static boolean isUnread(DataVolume data) {
+        return data.claim() == null || (!data.unbound() && data.volume() == null);
     }
 
     private static Place place(ClusterView view, PodState pod) {

@@ -155,7 +155,12 @@ public final class LocalityText {
             case shared -> "nothing: it reads through a file server";
             case unknown ->
                     one.volumes().stream()
-                            .flatMap(data -> Stream.ofNullable(data.unknownCause()))
+                            .flatMap(data ->
+                                    Locality.isUnread(data)
+                                            ? Stream.of(
+                                                    "claim %s or its volume was not read"
+                                                            .formatted(data.mount().claim()))
+                                            : Stream.ofNullable(data.unknownCause()))
                             .findFirst()
                             .orElse("check its node, and the storage system there");
             case remote, zone ->

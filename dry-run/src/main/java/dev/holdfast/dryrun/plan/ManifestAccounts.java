@@ -9,8 +9,10 @@ import dev.holdfast.view.ManifestObject;
 import dev.holdfast.view.ManifestObject.Use;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatefulSetState;
+import dev.holdfast.view.UnrenderedKind;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -50,16 +52,26 @@ final class ManifestAccounts {
             if (object.use() == Use.unplanned) {
                 checkUnplanned(object, view, objections);
             }
+            Optional<UnrenderedKind> unrendered = UnrenderedKind.of(object.kind());
             if (object.use() == Use.unplanned
-                    && object.pod()
-                            .filter(pod -> mayHaveData(view, pod) || !applied.makePods())
-                            .isPresent()) {
+                    && (object.pod()
+                                    .filter(pod -> mayHaveData(view, pod) || !applied.makePods())
+                                    .isPresent()
+                            || (unrendered.isPresent() && !applied.makePods()))) {
                 objections.leavesPodsOut();
                 objections.doubt(
                         "%s %s is not planned".formatted(object.kind(), object.name()),
                         ToDo.of(
-                                "install it, and run holdfast survive. A plan knows StatefulSets, Deployments, Jobs and Pods, up to %d pods"
-                                        .formatted(PlacementReview.MOST_PODS)));
+                                unrendered
+                                        .map(UnrenderedKind::howToRender)
+                                        .orElse(
+                                                "install it, and run holdfast survive. A plan knows StatefulSets, Deployments, Jobs and Pods, up to %d pods"
+                                                        .formatted(PlacementReview.MOST_PODS))));
+            } else if (object.use() == Use.unplanned) {
+                unrendered.ifPresent(kind ->
+                        objections.note(
+                                "No %s is judged. To change that, %s"
+                                        .formatted(kind, kind.howToRender())));
             }
         }
         if (scope.isEverything()

@@ -209,7 +209,8 @@ final class NewClaimVolumes {
                                 Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty(),
-                                false)));
+                                false,
+                                Set.of())));
     }
 
     private ClusterView boundEarly(ClusterView view, ClaimState claim) {

@@ -90,6 +90,7 @@ final class PlacementAnswer {
                         * (applied.changes().size()
                                 + applied.workloads().size()
                                 + applied.rollouts().size()));
+        applied.rollouts().forEach(rollout -> stepLimit.spend(rollout.changes().size() * 100L));
         this.stepLimit = stepLimit;
         this.templates = new PlannedTemplates(situation.view(), stepLimit, guesses);
         this.situation = applied.resources().map(situation::with).orElse(situation);
@@ -98,6 +99,10 @@ final class PlacementAnswer {
         this.judged = new JudgedPolicies(objections, !applied.objects().isEmpty());
         this.workloads = new PlannedWorkloads(this.situation, applied, objections, stepLimit);
         this.before = situation.databases(situation.view());
+        // Without guesses it is the second attempt of one question.
+        if (guesses) {
+            stepLimit.allowForMembers(before.view());
+        }
     }
 
     /** Runs all steps, and returns the answer or the faults of the request. */
@@ -149,8 +154,10 @@ final class PlacementAnswer {
         placeOthers(plan, databases, state);
         doubtGuessedContainers();
         replace(plan, databases, state.atBest(), scope, policies);
-        PlacementStatus status = new PlacementStatus(situation, spec, before, objections, members);
-        return new Conclusion.Answered(status.of(databases, state, policies).with(objects));
+        PlacementStatus status =
+                new PlacementStatus(
+                        situation, spec, before, objections, members, !applied.objects().isEmpty());
+        return status.of(databases, state, policies, objects);
     }
 
     /**
@@ -328,23 +335,31 @@ final class PlacementAnswer {
                 new PlannedPlacement(plan, open, scope.drained(), false, objections);
         placing.settle(others);
         for (PodState pod : toPlace) {
-            Member member = placing.member(pod.namespace(), pod.name());
-            if (member.change() != Move.KEEP || !scope.isEverything()) {
-                members.put(member.name(), member);
-            }
-            if (member.change() == Move.NEW && isWaiting(pod)) {
-                objections.podMayNotStart(
-                        "kube-scheduler has not placed " + pod.key() + " yet",
-                        ToDo.of(
-                                "read in its events why it waits",
-                                Kubectl.of(pod.namespace(), "describe", "pod", pod.name())));
-            }
+            // A manifest without workloads is asked about all databases, also those that wait
+            // already.
+            objections.asBefore(
+                    scope.isEverything() && !applied.objects().isEmpty() && isWaiting(pod),
+                    () -> place(placing, scope, pod));
         }
         tryAnyNode(
                 databases,
                 placing,
                 new PlannedState(placing.view(), plan.copies(), scope, stepLimit));
         return placing.view();
+    }
+
+    private void place(PlannedPlacement placing, PlanScope scope, PodState pod) {
+        Member member = placing.member(pod.namespace(), pod.name());
+        if (member.change() != Move.KEEP || !scope.isEverything()) {
+            members.put(member.name(), member);
+        }
+        if (member.change() == Move.NEW && isWaiting(pod)) {
+            objections.podMayNotStart(
+                    "kube-scheduler has not placed " + pod.key() + " yet",
+                    ToDo.of(
+                            "read in its events why it waits",
+                            Kubectl.of(pod.namespace(), "describe", "pod", pod.name())));
+        }
     }
 
     /** Checks the evictions of a drain as {@code drain-check} does. */

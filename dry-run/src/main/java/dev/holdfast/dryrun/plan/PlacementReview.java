@@ -7,6 +7,7 @@ import dev.holdfast.policy.Schema;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.policy.document.RecordDocument;
 import dev.holdfast.presets.discovery.ReportUse;
+import dev.holdfast.status.Wording;
 import dev.holdfast.view.ManifestObject;
 import java.util.List;
 import java.util.Map;
@@ -107,8 +108,27 @@ public record PlacementReview(
 
     /** The outcome of a question: an answer, or the faults of the request. */
     public sealed interface Conclusion {
-        /** It was answered. */
-        record Answered(Status status) implements Conclusion {}
+        /**
+         * It was answered.
+         *
+         * @param own the answer about what was asked
+         * @param leftOut how many databases on the drained or lost nodes the question does not name
+         */
+        record Answered(Status own, int leftOut) implements Conclusion {
+            /** Returns the answer, whose summary also says what the question leaves out. */
+            public Status status() {
+                return leftOut == 0 || own.verdict() == Verdict.NO
+                        ? own
+                        : own.with(
+                                "%s Not judged: %s on these nodes. To judge them, ask without a manifest or a name."
+                                        .formatted(
+                                                own.summary(),
+                                                Wording.count(leftOut, "other database")),
+                                own.objects(),
+                                own.pods(),
+                                own.data());
+            }
+        }
 
         /** It cannot be answered as it was asked. */
         record Refused(List<Problem> problems) implements Conclusion {
@@ -223,9 +243,21 @@ public record PlacementReview(
          * answers about pods and data.
          */
         public Status with(List<AppliedObject> all) {
+            return with(
+                    summary,
+                    all,
+                    pods.filter(_ -> !all.isEmpty()),
+                    data.filter(_ -> !all.isEmpty()));
+        }
+
+        private Status with(
+                String sentence,
+                List<AppliedObject> all,
+                Optional<Verdict> ofPods,
+                Optional<Verdict> ofData) {
             return new Status(
                     verdict,
-                    summary,
+                    sentence,
                     next,
                     members,
                     goals,
@@ -240,8 +272,8 @@ public record PlacementReview(
                     reports,
                     unasked,
                     all,
-                    pods.filter(_ -> !all.isEmpty()),
-                    data.filter(_ -> !all.isEmpty()),
+                    ofPods,
+                    ofData,
                     probable);
         }
     }
@@ -364,11 +396,22 @@ public record PlacementReview(
      */
     public static Conclusion answer(
             Situation situation, Manifests applied, Spec spec, BooleanSupplier abandoned) {
-        StepLimit stepLimit = new StepLimit(situation.view().nodeCount(), abandoned);
+        return answer(
+                situation, applied, spec, new StepLimit(situation.view().nodeCount(), abandoned));
+    }
+
+    static Conclusion answer(
+            Situation situation, Manifests applied, Spec spec, StepLimit stepLimit) {
         try {
-            return new PlacementAnswer(situation, applied, spec, stepLimit, true).conclusion();
+            return new PlacementAnswer(
+                            situation.metered(stepLimit::countSearch),
+                            applied,
+                            spec,
+                            stepLimit,
+                            true)
+                    .conclusion();
         } catch (StepLimit.Spent _) {
-            return new Conclusion.Answered(PlacementStatus.beyond(stepLimit, applied));
+            return new Conclusion.Answered(PlacementStatus.beyond(stepLimit, applied), 0);
         }
     }
 }

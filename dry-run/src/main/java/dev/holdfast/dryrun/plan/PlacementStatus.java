@@ -8,6 +8,7 @@ import dev.holdfast.dryrun.advice.AdviceStep;
 import dev.holdfast.dryrun.advice.FeasibleAdvice;
 import dev.holdfast.dryrun.advice.SearchBudget;
 import dev.holdfast.dryrun.advice.Suggestion;
+import dev.holdfast.dryrun.plan.PlacementReview.Conclusion;
 import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
 import dev.holdfast.dryrun.plan.PlacementReview.Member;
 import dev.holdfast.dryrun.plan.PlacementReview.Move;
@@ -15,12 +16,14 @@ import dev.holdfast.dryrun.plan.PlacementReview.Spec;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.survive.StorageNote;
 import dev.holdfast.policy.Domain;
+import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.discovery.OperatorDelay;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.status.DatabaseHealth;
 import dev.holdfast.status.RemainingService;
+import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseNeed;
 import dev.holdfast.view.PolicyMembers;
@@ -32,6 +35,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -57,7 +61,8 @@ record PlacementStatus(
         Spec spec,
         Databases before,
         PlanObjections objections,
-        Map<String, Member> members) {
+        Map<String, Member> members,
+        boolean hasManifest) {
     /** Limits the changes that are tried for advice. Each costs a millisecond or more. */
     private static final int MOST_TRIALS = 100;
 
@@ -66,8 +71,12 @@ record PlacementStatus(
      *
      * @param asked the {@code namespace/name} of the policies to judge
      */
-    PlacementReview.Status of(Databases databases, PlannedState state, Set<String> asked) {
-        PlanSummary summary = new PlanSummary(objections);
+    Conclusion.Answered of(
+            Databases databases,
+            PlannedState state,
+            Set<String> asked,
+            List<PlacementReview.AppliedObject> objects) {
+        PlanSummary summary = new PlanSummary(objections, hasManifest);
         ClusterView after = state.atBest();
         PlanScope scope = state.scope();
         Set<String> untouched = untouched(databases, after, scope);
@@ -79,10 +88,14 @@ record PlacementStatus(
         policies.removeAll(unrecognized);
         Set<String> compared = withFormerPolicies(policies, scope);
         compared.removeAll(unrecognized);
-        List<GoalChange> goals = GoalChanges.compare(before, databases, state, compared, scope);
-        if (scope.takesNodes() && !scope.isEverything()) {
-            summary.leavesOut(othersAffected(databases, scope, compared));
-        }
+        List<GoalChange> goals =
+                GoalChanges.compare(before, databases, state, compared, scope).stream()
+                        .map(goal -> unlessUndecided(goal, after))
+                        .toList();
+        int leftOut =
+                scope.takesNodes() && !scope.isEverything()
+                        ? othersAffected(databases, scope, compared)
+                        : 0;
         if (spec.lose().isEmpty()) {
             goals.forEach(goal -> judgeGoal(goal, untouched.contains(goal.policy()), summary));
             if (objections.isNo() && state.stepLimit().hasPlenty()) {
@@ -107,7 +120,7 @@ record PlacementStatus(
                     });
             if (!objections.isNo() && goals.stream().anyMatch(PlacementStatus::fails)) {
                 objections.note(
-                        "The answer says whether the data works after the loss. The column THEN says whether it would survive a further failure; plan --drain needs that for a yes.");
+                        "The answer says whether the data works after the loss. The table says whether it would survive a further loss; a drain needs that for a yes.");
             }
         }
         if (!scope.drained().isEmpty()) {
@@ -129,13 +142,47 @@ record PlacementStatus(
                     objections.doubt(cause);
                     objections.leavesPodsOut();
                 });
+        if (goals.stream().anyMatch(goal -> holdsAfterFailover(goal, after))) {
+            objections.assume(StorageNote.FREE_ROOM);
+        }
         summary.restsOn(databases, policies);
-        return summary.status(
-                scope,
-                spec.lose(),
-                List.copyOf(members.values()),
-                goals,
-                assumptions(databases, policies, scope));
+        return new Conclusion.Answered(
+                summary.status(
+                                scope,
+                                spec.lose(),
+                                List.copyOf(members.values()),
+                                goals,
+                                assumptions(databases, policies, scope))
+                        .with(objects),
+                leftOut);
+    }
+
+    /** A new database that fails because no member has a node is unknown while they may get one. */
+    private GoalChange unlessUndecided(GoalChange goal, ClusterView after) {
+        boolean undecided =
+                fails(goal)
+                        && goal.before().isEmpty()
+                        && after.policy(goal.policy())
+                                .map(policy -> ManifestAccounts.members(after, policy.policy()))
+                                .filter(pods ->
+                                        !pods.isEmpty()
+                                                && pods.stream()
+                                                        .noneMatch(pod -> pod.node().isPresent())
+                                                && pods.stream()
+                                                        .anyMatch(pod ->
+                                                                objections.mayStart(pod.key())))
+                                .isPresent();
+        return !undecided
+                ? goal
+                : new GoalChange(
+                        goal.policy(),
+                        goal.role(),
+                        goal.goal(),
+                        goal.failure(),
+                        goal.before(),
+                        Optional.of(
+                                new PlacementReview.GoalState(
+                                        UNKNOWN, false, "its members may have no node")));
     }
 
     /**
@@ -180,6 +227,7 @@ record PlacementStatus(
             OperatorDelay.ofLoss(view, policy, state.scope().lost()).ifPresent(objections::note);
         }
         if (health.failover()) {
+            objections.assume(StorageNote.FREE_ROOM);
             view.policy(policy)
                     .flatMap(its -> StorageNote.ofFailover(view, its))
                     .ifPresent(note -> objections.note(note.text()));
@@ -205,7 +253,7 @@ record PlacementStatus(
                         Set.of(),
                         List.of(),
                         List.of());
-        return new PlanSummary(limit)
+        return new PlanSummary(limit, false)
                 .status(scope, List.of(), List.of(), List.of(), List.of())
                 .with(applied.objects().stream().map(PlacementReview.AppliedObject::of).toList());
     }
@@ -391,6 +439,18 @@ record PlacementStatus(
                                 step.action() == AdviceStep.Action.Uncordon
                                         && spec.drain().contains(step.subject()));
         return ToDo.of((undoes ? "after the drain, " : "") + best.text());
+    }
+
+    private static boolean holdsAfterFailover(GoalChange goal, ClusterView after) {
+        return goal.after()
+                        .filter(outcome -> outcome.result() == PolicyStatus.Result.HOLD)
+                        .isPresent()
+                && after.policy(goal.policy()).stream()
+                        .flatMap(policy -> policy.roles().stream())
+                        .filter(role -> role.role().name().equals(goal.role()))
+                        .flatMap(role -> role.role().survive().stream())
+                        .anyMatch(each ->
+                                each.afterFailover() && Wording.goal(each).equals(goal.goal()));
     }
 
     private static boolean fails(GoalChange goal) {

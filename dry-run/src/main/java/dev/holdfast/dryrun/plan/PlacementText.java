@@ -16,6 +16,7 @@ import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ManifestObject;
+import dev.holdfast.view.UnrenderedKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -118,8 +119,31 @@ public final class PlacementText {
                         + (podsAside ? " The verdict assumes it for pods without data." : ""),
                 "Does the data survive?  "
                         + status.data().map(PlacementText::answer).orElse("No data was judged")
+                        + unrendered(status)
                         + "."
                         + (dataAside ? " The verdict leaves out data without a policy." : ""));
+    }
+
+    /** A chart may bring a database along, so a yes names the workloads that it is about. */
+    private static String unrendered(Status status) {
+        List<String> unseen =
+                status.objects().stream()
+                        .filter(each ->
+                                each.use().equals(ManifestObject.Use.unplanned.name())
+                                        && UnrenderedKind.of(each.kind()).isPresent())
+                        .map(each -> each.kind() + " " + each.name())
+                        .toList();
+        List<String> planned =
+                status.objects().stream()
+                        .filter(each -> each.use().equals(ManifestObject.Use.planned.name()))
+                        .map(PlacementReview.AppliedObject::name)
+                        .toList();
+        boolean yes = status.data().equals(Optional.of(Verdict.YES));
+        return unseen.isEmpty()
+                ? ""
+                : (yes ? ", for " + Wording.names(planned) + " only" : "")
+                        + ". Not judged: "
+                        + Wording.names(unseen);
     }
 
     private static String answer(Verdict verdict) {

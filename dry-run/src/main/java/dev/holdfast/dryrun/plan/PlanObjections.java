@@ -13,6 +13,7 @@ import dev.holdfast.view.PodNeeds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -50,9 +51,20 @@ final class PlanObjections {
     private final Set<String> aboutPods = new HashSet<>();
 
     private final Map<String, PolicyStatus.Result> dataAside = new TreeMap<>();
+
+    /** The pods that have no node in the plan, and may yet get one. */
+    private final Set<String> mayYetStart = new HashSet<>();
+
     private boolean podsLeftOut;
     private boolean dataLeftOut;
 
+    /** The causes that the cluster has without the manifest, too. They come last. */
+    private final Set<String> asBefore = new HashSet<>();
+
+    /** The cause that each piece of advice is for. The others are for the whole answer. */
+    private final IdentityHashMap<ToDo, String> causeOf = new IdentityHashMap<>();
+
+    private boolean addsAsBefore;
     private final List<ToDo> adviceForNo = new ArrayList<>();
     private final List<ToDo> adviceForUnknown = new ArrayList<>();
     private final Set<String> notModelled = new TreeSet<>();
@@ -73,7 +85,24 @@ final class PlanObjections {
      */
     void add(boolean certain, String cause, Optional<ToDo> help) {
         (certain ? certainCauses : uncertainCauses).add(cause);
-        help.ifPresent((certain ? adviceForNo : adviceForUnknown)::add);
+        help.ifPresent(what -> {
+            // Constants serve many causes.
+            ToDo own = new ToDo(what.text(), what.commands());
+            causeOf.put(own, cause);
+            (certain ? adviceForNo : adviceForUnknown).add(own);
+        });
+        if (addsAsBefore) {
+            asBefore.add(cause);
+        }
+    }
+
+    /**
+     * Runs a step whose objections the cluster has without the manifest, too, if {@code applies}.
+     */
+    void asBefore(boolean applies, Runnable step) {
+        addsAsBefore = applies;
+        step.run();
+        addsAsBefore = false;
     }
 
     /** Adds a cause by which a pod does not start, or may not. */
@@ -92,6 +121,18 @@ final class PlanObjections {
         addForPods(true, cause, Stream.of(help).findFirst());
     }
 
+    /**
+     * Records a pod, given as {@code namespace/name}, that has no node in the plan and may yet get
+     * one.
+     */
+    void mayYetStart(String pod) {
+        mayYetStart.add(pod);
+    }
+
+    boolean mayStart(String pod) {
+        return mayYetStart.contains(pod);
+    }
+
     /** Adds a cause that makes the answer unknown, because a pod may not start. */
     void podMayNotStart(String cause, ToDo... help) {
         addForPods(false, cause, Stream.of(help).findFirst());
@@ -102,7 +143,8 @@ final class PlanObjections {
      * the first.
      */
     boolean hasToDo(boolean certain) {
-        return !(certain ? adviceForNo : adviceForUnknown).isEmpty();
+        return (certain ? adviceForNo : adviceForUnknown)
+                .stream().anyMatch(what -> addsAsBefore || !asBefore.contains(causeOf.get(what)));
     }
 
     /**
@@ -111,8 +153,14 @@ final class PlanObjections {
      */
     PlanObjections forPart() {
         PlanObjections part = new PlanObjections();
-        adviceForNo.stream().limit(1).forEach(part.adviceForNo::add);
-        adviceForUnknown.stream().limit(1).forEach(part.adviceForUnknown::add);
+        adviceForNo.stream()
+                .filter(what -> !asBefore.contains(causeOf.get(what)))
+                .limit(1)
+                .forEach(part.adviceForNo::add);
+        adviceForUnknown.stream()
+                .filter(what -> !asBefore.contains(causeOf.get(what)))
+                .limit(1)
+                .forEach(part.adviceForUnknown::add);
         return part;
     }
 
@@ -217,6 +265,7 @@ final class PlanObjections {
         certainCauses.addAll(other.certainCauses);
         adviceForNo.addAll(other.adviceForNo);
         assumed.addAll(other.assumed);
+        causeOf.putAll(other.causeOf);
         aboutPods.addAll(other.aboutPods);
         other.notes.forEach(this::note);
         podsLeftOut |= other.ofPods(List.of()) == Verdict.UNKNOWN;
@@ -332,7 +381,11 @@ final class PlanObjections {
 
     /** Returns the clauses that make the answer no. What the change would break comes first. */
     List<String> reasonsForNo() {
-        return Stream.concat(certainCauses.stream(), failingAlready.stream()).distinct().toList();
+        return Stream.concat(
+                        certainCauses.stream().sorted(Comparator.comparing(asBefore::contains)),
+                        failingAlready.stream())
+                .distinct()
+                .toList();
     }
 
     /** Returns whether a cause makes the answer unknown, not counting what is not modelled. */
@@ -341,7 +394,8 @@ final class PlanObjections {
     }
 
     /**
-     * Returns the clauses that make the answer unknown. Those about the start of pods come first.
+     * Returns the clauses that make the answer unknown. The manifest's own come first, and among
+     * them those about the start of pods.
      */
     List<String> doubts() {
         Map<String, Boolean> concernsPods = new LinkedHashMap<>();
@@ -352,7 +406,9 @@ final class PlanObjections {
                     !HARMLESS_TO_START.containsAll(notModelled));
         }
         return concernsPods.keySet().stream()
-                .sorted(Comparator.comparing(cause -> !concernsPods.getOrDefault(cause, false)))
+                .sorted(
+                        Comparator.<String, Boolean>comparing(asBefore::contains)
+                                .thenComparing(cause -> !concernsPods.getOrDefault(cause, false)))
                 .toList();
     }
 
@@ -361,11 +417,34 @@ final class PlanObjections {
         return !isNo() && doubts().isEmpty() && enforce.isPresent();
     }
 
-    /** Returns the first advice that fits the verdict. */
-    Optional<ToDo> toDo() {
+    /**
+     * Returns the first doubt about the manifest, if the answer is no only for what the cluster has
+     * without it.
+     */
+    Optional<String> ownDoubtBehindNo() {
+        return uncertainCauses.stream()
+                .filter(cause -> !asBefore.contains(cause))
+                .findFirst()
+                .filter(_ -> isNo() && asBefore.containsAll(certainCauses));
+    }
+
+    /** Returns the advice for the first reason, or else that for the whole answer. */
+    Optional<ToDo> toDo(Optional<String> first) {
         return isProbable()
                 ? enforce
-                : (isNo() ? adviceForNo : adviceForUnknown).stream().findFirst();
+                : first.flatMap(this::adviceFor)
+                        .or(() ->
+                                (isNo() ? adviceForNo : adviceForUnknown)
+                                        .stream()
+                                                .filter(what -> !causeOf.containsKey(what))
+                                                .findFirst());
+    }
+
+    /** Returns the advice that is for one reason. */
+    Optional<ToDo> adviceFor(String cause) {
+        return Stream.concat(adviceForNo.stream(), adviceForUnknown.stream())
+                .filter(what -> cause.equals(causeOf.get(what)))
+                .findFirst();
     }
 
     List<String> notModelled() {

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 final class PlanSummary {
     private final PlanObjections objections;
-    private int othersOnNodes;
+    private final boolean hasManifest;
 
     private final List<String> outages = new ArrayList<>();
 
@@ -39,13 +39,9 @@ final class PlanSummary {
 
     private final Set<String> aside = new TreeSet<>();
 
-    PlanSummary(PlanObjections objections) {
+    PlanSummary(PlanObjections objections, boolean hasManifest) {
         this.objections = objections;
-    }
-
-    /** Records how many databases on the drained or lost nodes the question does not name. */
-    void leavesOut(int databases) {
-        othersOnNodes = databases;
+        this.hasManifest = hasManifest;
     }
 
     /**
@@ -80,7 +76,16 @@ final class PlanSummary {
     /** Adds an objection if a goal would fail or be unknown after the change. */
     void judge(GoalChange goal, GoalState after) {
         if (after.result() == PolicyStatus.Result.UNKNOWN) {
-            objections.doubt("`" + goal.goal() + "` of " + goal.policy() + ": " + after.because());
+            objections.asBefore(
+                    hasManifest && goal.before().filter(after::equals).isPresent(),
+                    () ->
+                            objections.doubt(
+                                    "`"
+                                            + goal.goal()
+                                            + "` of "
+                                            + goal.policy()
+                                            + ": "
+                                            + after.because()));
         } else if (after.result() == PolicyStatus.Result.FAIL) {
             if (goal.before().filter(after::equals).isPresent()) {
                 objections.failsAlready(
@@ -145,31 +150,51 @@ final class PlanSummary {
                 objections.isNo()
                         ? Verdict.NO
                         : reasons.isEmpty() && !probable ? Verdict.YES : Verdict.UNKNOWN;
+        Optional<String> own = objections.ownDoubtBehindNo().filter(_ -> hasManifest);
         YesClause yes = new YesClause(scope, objections.isStop(scope), untouched, outages);
         String summary =
                 switch (verdict) {
-                    case YES -> "Yes: " + yes.text(lose, members, goals) + "." + leftOut();
+                    case YES -> "Yes: " + yes.text(lose, members, goals) + ".";
                     case NO ->
                             "No: "
-                                    + objections
-                                            .startDoubt()
-                                            .filter(_ -> pods != Verdict.NO)
-                                            .map(doubt ->
-                                                    "a pod may not start ("
+                                    + own.map(doubt ->
+                                                    "the manifest is in doubt ("
                                                             + doubt
-                                                            + "). Even if all start, ")
+                                                            + "), and with or without it, ")
+                                            .or(() ->
+                                                    objections
+                                                            .startDoubt()
+                                                            .filter(_ -> pods != Verdict.NO)
+                                                            .map(doubt ->
+                                                                    "a pod may not start ("
+                                                                            + doubt
+                                                                            + "). Even if all start, "))
                                             .orElse("")
                                     + first(reasons)
                                     + ".";
                     case UNKNOWN ->
                             (probable
-                                            ? "Probably: "
-                                                    + yes.text(lose, members, goals)
-                                                    + ". But no policy is enforced, so kube-scheduler may choose other nodes. With `enforcement: Enforce` it is a yes."
-                                            : "Unknown: " + first(reasons) + ".")
-                                    + leftOut();
+                                    ? "Probably: "
+                                            + yes.text(lose, members, goals)
+                                            + ". But no policy is enforced, so kube-scheduler may choose other nodes. With `enforcement: Enforce` it is a yes."
+                                    : "Unknown: " + first(reasons) + ".");
                 };
-        Optional<ToDo> toDo = objections.toDo();
+        Optional<ToDo> toDo = objections.toDo(own.or(() -> reasons.stream().findFirst()));
+        List<String> more = reasons.stream().skip(1).toList();
+        if (toDo.isEmpty()) {
+            toDo =
+                    more.stream()
+                            .flatMap(reason ->
+                                    objections
+                                            .adviceFor(reason)
+                                            .map(what ->
+                                                    new ToDo(
+                                                            "as to \"%s\": %s"
+                                                                    .formatted(reason, what.text()),
+                                                            what.commands()))
+                                            .stream())
+                            .findFirst();
+        }
         return new Status(
                 verdict,
                 summary,
@@ -181,7 +206,7 @@ final class PlanSummary {
                 toDo.map(ToDo::commands).orElse(List.of()),
                 objections.evictions(),
                 objections.notes(),
-                reasons.stream().skip(1).toList(),
+                more,
                 scope.rollouts().stream().map(Rollout::key).toList(),
                 evidence.map(Evidence::toString),
                 reports,
@@ -206,13 +231,6 @@ final class PlanSummary {
                             + Wording.names(besides)
                             + ".");
         }
-    }
-
-    private String leftOut() {
-        return othersOnNodes == 0
-                ? ""
-                : " Not judged: %s on these nodes. To judge them, ask without a manifest or a name."
-                        .formatted(Wording.count(othersOnNodes, "other database"));
     }
 
     /** Returns the first reason and counts the others, which {@link Status#moreReasons} lists. */

@@ -12,6 +12,7 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.StorageClassState;
+import dev.holdfast.view.VolumeLayout;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copies;
 import java.util.ArrayList;
@@ -68,6 +69,11 @@ final class PlannedCopies {
             return checks.filter(_ -> unknown.isEmpty()).map(NewVolumeChecks::hosts);
         }
 
+        boolean needsPodNear() {
+            return hosts().filter(its -> its.layout().has(VolumeLayout.Trait.ONLY_BESIDE_COPY))
+                    .isPresent();
+        }
+
         Optional<NodeState> home(ClusterView view) {
             return Optional.ofNullable(view.pod(pod.namespace(), pod.name()))
                     .flatMap(PodState::node)
@@ -122,9 +128,21 @@ final class PlannedCopies {
                             claim,
                             storageClass,
                             kind,
-                            classes.unknownOf(storageClass),
+                            classes.unknownOf(storageClass).or(() -> ofClone(claim, storageClass)),
                             checks));
         });
+    }
+
+    /** Only Longhorn gives a clone the copies of its class, in places of their own. */
+    private static Optional<String> ofClone(ClaimState claim, StorageClassState storageClass) {
+        String system = storageClass.layout().system();
+        return Optional.of(
+                        "claim %s has a dataSource, so %s may give it the copies of its source"
+                                .formatted(claim.key(), system))
+                .filter(_ ->
+                        claim.request().cloned()
+                                && !system.isEmpty()
+                                && !system.equals(VolumeLayout.LONGHORN));
     }
 
     /** Returns the claims of a pod for which a class of the view is to make a volume. */
@@ -176,7 +194,8 @@ final class PlannedCopies {
                 stepLimit.countNodeTests(view, pod, view.nodeCount());
                 stepLimit.spend(
                         view.nodeCount() * StepLimit.sizeOf(volume.storageClass.affinity()));
-                ClassFault.of(view, volume.claim, volume.storageClass)
+                ClassFault.ofNamedNode(pod, volume.storageClass)
+                        .or(() -> ClassFault.of(view, volume.claim, volume.storageClass))
                         .or(() ->
                                 volume.checks.flatMap(
                                         checks -> checks.fault(pod, volume.unknown.isEmpty())))
@@ -305,9 +324,26 @@ final class PlannedCopies {
                                                     .toList()));
         }
         Set<String> gone = lost.stream().map(NodeState::name).collect(Collectors.toSet());
+        List<Boolean> ways =
+                ofPolicy.stream()
+                                .filter(NewVolume::needsPodNear)
+                                .collect(
+                                        Collectors.groupingBy(
+                                                volume -> volume.pod.name(), Collectors.counting()))
+                                .values()
+                                .stream()
+                                .anyMatch(count -> count > 1)
+                        ? List.of(false, true)
+                        : List.of(false);
         return Optional.of(
-                failures.map(failure ->
-                        packed(placed, ofPolicy, node -> distance(node, gone, failure, domains))));
+                failures.flatMap(failure ->
+                        ways.stream()
+                                .map(apart ->
+                                        packed(
+                                                placed,
+                                                ofPolicy,
+                                                node -> distance(node, gone, failure, domains),
+                                                apart))));
     }
 
     private List<NewVolume> volumesOf(List<PodState> pods) {
@@ -406,22 +442,52 @@ final class PlannedCopies {
      * Binds volumes with their copies as close to a failure as the storage system allows.
      *
      * @param distance ranks the nodes; the lowest gets a copy first
+     * @param apart whether the volumes of one pod avoid each other. The pod then finds few nodes
+     *     with all of them
      */
     private ClusterView packed(
-            ClusterView placed, List<NewVolume> ofPolicy, ToDoubleFunction<NodeState> distance) {
+            ClusterView placed,
+            List<NewVolume> ofPolicy,
+            ToDoubleFunction<NodeState> distance,
+            boolean apart) {
         IdentityHashMap<CopyHosts, List<NodeState>> sorted = new IdentityHashMap<>();
         ClusterView after = placed;
         for (NewVolume volume : ofPolicy) {
+            Set<String> avoided = apart ? copiesOf(after, volume.pod) : Set.of();
             after =
                     bound(
                             after,
                             volume,
                             false,
-                            (hosts, _) ->
-                                    sorted.computeIfAbsent(
-                                            hosts, _ -> worstOrder(hosts, distance)));
+                            (hosts, home) ->
+                                    last(
+                                            avoided,
+                                            home,
+                                            sorted.computeIfAbsent(
+                                                    hosts, _ -> worstOrder(hosts, distance))));
         }
         return after;
+    }
+
+    private static Set<String> copiesOf(ClusterView view, PodState pod) {
+        return DataVolume.allOf(view, pod).stream()
+                .flatMap(data ->
+                        data.copies() instanceof Copies.Listed listed
+                                ? listed.withData()
+                                : Stream.empty())
+                .collect(Collectors.toSet());
+    }
+
+    /** Moves some nodes to the end of an order, but not the pod's own. */
+    private static List<NodeState> last(Set<String> names, NodeState home, List<NodeState> order) {
+        return names.isEmpty()
+                ? order
+                : order.stream()
+                        .sorted(
+                                Comparator.comparing(node ->
+                                        names.contains(node.name())
+                                                && !node.name().equals(home.name())))
+                        .toList();
     }
 
     /** A host whose room is not certain takes a copy only if it is the first to fail. */

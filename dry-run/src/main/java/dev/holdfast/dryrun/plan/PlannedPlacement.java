@@ -17,6 +17,7 @@ import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.ToDo;
+import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.status.StartTrouble;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
@@ -143,7 +144,12 @@ final class PlannedPlacement {
         @Nullable ClassFault fault = plan.faults().get(pod.key());
         if (fault != null) {
             objections.addForPods(
-                    fault.certain(), fault.cause(), Optional.of(StartTrouble.CORRECT_CLASS));
+                    fault.certain(),
+                    fault.cause(),
+                    Optional.of(
+                            pod.namedNode().isPresent()
+                                    ? StartTrouble.WITHOUT_NODE_NAME
+                                    : StartTrouble.CORRECT_CLASS));
             if (fault.certain()) {
                 return notStarted(pod, Optional.of("its claim gets no volume"), List.of());
             }
@@ -253,12 +259,22 @@ final class PlannedPlacement {
     private boolean mayGetToleration(PodState pod, NodeState node) {
         List<NodeState.Taint> others =
                 node.taints().stream()
-                        .filter(taint -> !pod.needs().requests().containsKey(taint.key()))
+                        .filter(taint ->
+                                !pod.needs().requests().containsKey(taint.key())
+                                        && !isStorks(pod, taint))
                         .toList();
         return admission.isNew(pod)
                 && node.schedulable()
                 && !pod.constraints().toleratesTaintsOf(node)
                 && room.fits(pod, WhatIf.uncordoned(node, others));
+    }
+
+    /**
+     * Stork's webhook lets a pod with a volume of Portworx tolerate the taint of Portworx's nodes.
+     */
+    private boolean isStorks(PodState pod, NodeState.Taint taint) {
+        return taint.key().equals(NodeState.Taint.PORTWORX)
+                && UsableNodes.drivers(view, pod).contains("pxd.portworx.com");
     }
 
     private Optional<String> before(PodState pod) {
@@ -351,6 +367,9 @@ final class PlannedPlacement {
                 reason.map(one -> "not on " + NodeNames.of(one.nodes()) + ": " + one.message())
                         .orElse("there is no other node");
         boolean uncertain = mayGetANode(pod, places);
+        if (uncertain) {
+            objections.mayYetStart(pod.key());
+        }
         List<String> later = places.afterWait();
         Optional<String> home =
                 before(pod)

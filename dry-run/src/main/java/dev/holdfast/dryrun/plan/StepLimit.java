@@ -26,10 +26,13 @@ final class StepLimit {
     /** How many names of refused nodes an answer lists. A reason counts as ten. */
     private static final int NAMES = 300_000;
 
+    /** Looks at a member, in the search for a worst failure, that count as one step. */
+    private static final int MEMBERS = 8;
+
     /** Comparisons of labels, tolerations or pods that count as one step. */
     private static final int COMPARISONS = 16;
 
-    private final long all;
+    private long all;
     private final BooleanSupplier abandoned;
     private long left;
     private long names = NAMES;
@@ -54,6 +57,30 @@ final class StepLimit {
 
     long limit() {
         return all;
+    }
+
+    /** Returns how many steps were counted. */
+    long spent() {
+        return all - left;
+    }
+
+    /**
+     * Raises the limit by what it takes to place each running member once more, so that the loss of
+     * a zone fits in any cluster.
+     */
+    void allowForMembers(ClusterView view) {
+        long[] size = {0};
+        view.forEachPolicy(policy ->
+                policy.members()
+                        .forEach(pod -> size[0] += pod.node().isPresent() ? sizeOf(pod) : 0));
+        long more = 2L * view.nodeCount() * size[0];
+        all += more;
+        left += more;
+    }
+
+    /** Counts the search for a worst failure, which has looked at so many members. */
+    void countSearch(long members) {
+        spend(members / MEMBERS);
     }
 
     /** Counts steps before they are taken. */

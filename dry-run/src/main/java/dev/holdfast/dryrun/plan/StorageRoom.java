@@ -4,6 +4,7 @@ import dev.holdfast.fit.LonghornClass;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.CsiMigration;
 import dev.holdfast.view.ListedFact;
+import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.StorageClassState;
 import dev.holdfast.view.StorageSystemState;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -94,14 +96,16 @@ final class StorageRoom {
      * have.
      */
     private List<NodeState> servingNodes() {
-        Optional<StorageSystemState.Hosts> hosts =
+        Optional<StorageSystemState> system =
                 view.storageSystems().stream()
-                        .filter(system -> system.name().equals(layout.system()))
-                        .flatMap(system -> system.hosts().stream())
+                        .filter(each -> each.name().equals(layout.system()))
                         .findFirst();
         Set<NodeState> serving =
-                hosts.stream().flatMap(each -> each.targets(view)).collect(Collectors.toSet());
+                system.flatMap(StorageSystemState::hosts).stream()
+                        .flatMap(each -> each.targets(view))
+                        .collect(Collectors.toSet());
         String driver = CsiMigration.driverOf(storageClass.provisioner());
+        Predicate<NodeState> isAllowed = allowedByTopology();
         // LINSTOR's driver labels each node with its storage pools.
         boolean byPool =
                 layout.system().equals(VolumeLayout.LINSTOR)
@@ -117,13 +121,34 @@ final class StorageRoom {
                                                 .anyMatch(pool ->
                                                         node.labels().containsKey(POOL + pool)))
                                 && (node.schedulable() || longhorn.isEmpty())
-                                && storageClass.affinity().matches(node)
+                                && isAllowed.test(node)
                                 && (knowsPools() || !node.missing().names().contains(driver))
                                 && !node.storageDown().contains(driver)
                                 && (serving.isEmpty() || serving.contains(node))
-                                && hosts.filter(each -> each.closed().containsKey(node.name()))
+                                && system.filter(each -> each.closed().contains(node.name()))
                                         .isEmpty())
                 .toList();
+    }
+
+    /**
+     * {@code allowedTopologies} is about the pods. It confines LINSTOR's copies only as far as the
+     * pod must be near them, and Longhorn's and Mayastor's not at all.
+     */
+    private Predicate<NodeState> allowedByTopology() {
+        NodeAffinity allowed = storageClass.affinity();
+        List<String> reach = layout.places().reachedWithin();
+        if (!layout.has(Trait.ONLY_BESIDE_COPY) && !layout.system().equals(VolumeLayout.PORTWORX)) {
+            return _ -> true;
+        }
+        if (reach.isEmpty() || allowed.isEmpty()) {
+            return allowed::matches;
+        }
+        Set<List<String>> near =
+                view.nodes().stream()
+                        .filter(allowed::matches)
+                        .map(node -> CopyHosts.values(reach, node))
+                        .collect(Collectors.toSet());
+        return node -> near.contains(CopyHosts.values(reach, node));
     }
 
     private boolean knowsPools() {
@@ -161,10 +186,11 @@ final class StorageRoom {
     }
 
     private long slots(List<NodeState> nodes, long size) {
+        long perDisk = layout.has(Trait.OWN_DISKS) ? 1 : Long.MAX_VALUE;
         return nodes.stream()
                 .flatMap(
                         node -> roomOn(node, size).orElse(List.of(size * layout.copies())).stream())
-                .mapToLong(room -> Math.max(0, room) / Math.max(1, size))
+                .mapToLong(room -> Math.min(perDisk, Math.max(0, room) / Math.max(1, size)))
                 .sum();
     }
 

@@ -16,6 +16,7 @@ import dev.holdfast.view.Unread;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -146,6 +147,20 @@ public record Situation(
         view.forEachReport(state ->
                 gone.add(new Change.ReportGone(state.report().namespace(), state.report().name())));
         return with(gone);
+    }
+
+    /** Returns this situation with a {@linkplain ClusterView#metered metered} view. */
+    public Situation metered(LongConsumer meter) {
+        return new Situation(
+                view.metered(meter),
+                presets,
+                resources,
+                now,
+                everyPod,
+                unread,
+                budgets,
+                coverage,
+                judging);
     }
 
     public Situation at(Instant time) {

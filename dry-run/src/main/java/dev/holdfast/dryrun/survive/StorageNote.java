@@ -32,6 +32,10 @@ import org.jspecify.annotations.Nullable;
  * @param policies the policies that it concerns, as {@code namespace/name}, sorted
  */
 public record StorageNote(Kind kind, String text, Optional<String> command, List<String> policies) {
+    /** What each answer assumes that rests on a failover. */
+    public static final String FREE_ROOM =
+            "A node that is large enough for a failover also has free room for it.";
+
     public StorageNote {
         policies = List.copyOf(policies);
     }
@@ -45,7 +49,9 @@ public record StorageNote(Kind kind, String text, Optional<String> command, List
         /** A storage system has a quorum of its own, and a goal does not hold. */
         StorageQuorum,
         /** A goal holds after a failover that somebody must start. */
-        ManualFailover
+        ManualFailover,
+        /** A goal holds after a failover, which needs room on another node. */
+        FreeRoom
     }
 
     /**
@@ -74,6 +80,7 @@ public record StorageNote(Kind kind, String text, Optional<String> command, List
         private final Map<String, StorageSystemState> systems = new HashMap<>();
         private final Map<String, Set<String>> quorums = new HashMap<>();
         private final Set<String> manual = new TreeSet<>();
+        private final Set<String> failingOver = new TreeSet<>();
         private final Set<String> failoverAdvice = new TreeSet<>();
 
         Collector(ClusterView view) {
@@ -94,6 +101,7 @@ public record StorageNote(Kind kind, String text, Optional<String> command, List
                     volumes.forEach(data -> add(policy, data, allHold));
                 }
                 if (failsOver) {
+                    failingOver.add(policy);
                     addFailover(policy, pod, volumes);
                 }
             }
@@ -139,6 +147,14 @@ public record StorageNote(Kind kind, String text, Optional<String> command, List
                     notes.add(quorum(system, quorums.getOrDefault(name, Set.of()))));
             if (!manual.isEmpty()) {
                 notes.add(manualFailover(failoverAdvice, manual));
+            }
+            if (!failingOver.isEmpty()) {
+                notes.add(
+                        new StorageNote(
+                                Kind.FreeRoom,
+                                "Assumed: " + FREE_ROOM,
+                                Optional.empty(),
+                                List.copyOf(failingOver)));
             }
             notes.sort(Comparator.comparing(StorageNote::kind).thenComparing(StorageNote::text));
             return notes;

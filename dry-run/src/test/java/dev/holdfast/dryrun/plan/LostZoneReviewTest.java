@@ -98,9 +98,14 @@ final class LostZoneReviewTest extends Planned {
                 .endsWith("until its members have restarted elsewhere.");
 
         cluster.change("db-0", pod -> pod.needs = requesting(Map.of("cpu", 5000L)));
+        assertThat(answer(lost).summary()).as("no node is large enough").startsWith("No");
+
+        cluster.change("db-0", pod -> pod.needs = ONE_CPU)
+                .pod("large", "a2", Map.of())
+                .change("large", pod -> pod.needs = requesting(Map.of("cpu", 4000L)));
         assertThat(answer(lost).summary()).startsWith("Unknown").contains("db-0 may find no node");
 
-        cluster.change("db-0", pod -> pod.needs = ONE_CPU);
+        cluster.put(new Change.PodGone("db", "large"));
         cluster.change("db-0", pod -> pod.node = Optional.empty());
         assertThat(answer(lost).summary()).startsWith("Unknown").contains("db-0 may find no node");
     }

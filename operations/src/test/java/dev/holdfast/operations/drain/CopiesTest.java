@@ -98,7 +98,8 @@ final class CopiesTest extends Drains {
                                 Optional.empty(),
                                 Optional.empty(),
                                 Optional.of(moves),
-                                false)));
+                                false,
+                                Set.of())));
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.VolumeState;
 import java.util.List;
 import java.util.Optional;
@@ -74,6 +75,9 @@ final class MoveRemedies {
         List<NodeAffinity> affinities = UsableNodes.volumeAffinities(view, pod);
         if (affinities.stream().anyMatch(affinity -> isLocal(view, affinity))) {
             return new Remedy.MoveVolume(pod.name());
+        }
+        if (StatefulSetState.namedNode(view, pod).isPresent()) {
+            return new Remedy.InWords("take the nodeName out of the pod template of " + pod.name());
         }
         if (NamedPlaces.of(DataPins.without(view, pod).constraints().affinity())
                 .isOne(NamedPlaces.Kind.Nodes)) {

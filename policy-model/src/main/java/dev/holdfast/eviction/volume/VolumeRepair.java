@@ -1,5 +1,6 @@
 package dev.holdfast.eviction.volume;
 
+import dev.holdfast.policy.Amount;
 import dev.holdfast.reason.HoldfastCommand;
 import dev.holdfast.reason.NodeClosure;
 import dev.holdfast.reason.Remedy;
@@ -356,6 +357,7 @@ public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) 
         }
         return ofWiped()
                 .or(() -> ofRemovedNodes(node))
+                .or(() -> ofLostVote(node))
                 .or(() ->
                         listed.mayBeAhead()
                                 .findFirst()
@@ -378,6 +380,25 @@ public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) 
                                         listed.living(view) > 0
                                                 && listed.living(view) < listed.wanted()))
                 .or(() -> Optional.of(wait).filter(_ -> isRebuildDue()));
+    }
+
+    /**
+     * Where a volume needs a majority, a node that is down takes its vote along, even that of a
+     * tie-breaker.
+     */
+    private Optional<Remedy> ofLostVote(String node) {
+        return listed.copies().stream()
+                .map(Copy::node)
+                .filter(other ->
+                        listed.usable() == Amount.Word.Majority
+                                && !other.equals(node)
+                                && view.node(other) != null
+                                && !listed.runs(view, other))
+                .findFirst()
+                .map(down ->
+                        new Remedy.InWords(
+                                "bring %s back: %s needs its vote for a quorum"
+                                        .formatted(down, subject())));
     }
 
     /** Whether the storage system is about to rebuild a copy of a volume that no pod mounts. */

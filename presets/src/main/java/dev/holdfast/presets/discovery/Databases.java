@@ -125,7 +125,7 @@ public record Databases(
     public static Databases of(
             ClusterView view, List<Preset> presets, PresetResources resources, PresetMode judging) {
         return new Discovery(
-                        EmbeddedEtcd.added(view, judging.generates()),
+                        EmbeddedEtcd.added(NamedNodes.added(view, resources), judging.generates()),
                         resources,
                         judging,
                         _ -> Optional.empty())

@@ -1,6 +1,7 @@
 package dev.holdfast.presets.dump;
 
 import dev.holdfast.policy.document.ValuePath;
+import dev.holdfast.presets.discovery.NamedNodes;
 import dev.holdfast.presets.facts.LiveMigration;
 import dev.holdfast.presets.facts.RiskAcceptance;
 import dev.holdfast.presets.format.Pool;
@@ -88,6 +89,9 @@ public final class ReadSettings {
                     .ifPresent(object ->
                             LiveMigration.FIELDS.forEach(
                                     field -> places(object).add(Place.allOf(field))));
+            Workload.deployment(this.resources, pod)
+                    .filter(object -> !NamedNodes.PATH.text(object).isEmpty())
+                    .ifPresent(object -> places(object).add(Place.allOf(NamedNodes.PATH)));
             Workload.deployment(this.resources, pod)
                     .filter(object ->
                             !(Workload.ANNOTATION.text(object)

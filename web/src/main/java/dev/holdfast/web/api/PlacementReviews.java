@@ -11,6 +11,7 @@ import dev.holdfast.dryrun.plan.PlacementReview.Spec;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.presets.discovery.Evidence;
+import dev.holdfast.serving.OldGeneration;
 import dev.holdfast.serving.Reply;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ListedFact;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PlacementReviews {
     private final ReviewReader reader;
+    private final BooleanSupplier memoryIsLow;
 
     /** Whoever asks a question. */
     @FunctionalInterface
@@ -62,7 +65,15 @@ public final class PlacementReviews {
     }
 
     public PlacementReviews(ReviewReader reader) {
+        this(reader, OldGeneration::isNearlyFull);
+    }
+
+    /**
+     * @param memoryIsLow a dry run ends with 503 once this is true
+     */
+    public PlacementReviews(ReviewReader reader, BooleanSupplier memoryIsLow) {
         this.reader = reader;
+        this.memoryIsLow = memoryIsLow;
     }
 
     /**
@@ -84,7 +95,7 @@ public final class PlacementReviews {
         try {
             return Reply.json(
                     OutputFormat.json
-                            .write(fields.write(review(body, required, caller, live).status))
+                            .write(fields.write(review(body, required, caller, live).status()))
                             .getBytes(UTF_8),
                     "ok");
         } catch (RefusedReview e) {
@@ -93,7 +104,11 @@ public final class PlacementReviews {
     }
 
     /** A question, its answer, and the cluster before the change. */
-    public record Reviewed(Spec spec, PlacementReview.Status status, Situation situation) {}
+    public record Reviewed(Spec spec, Conclusion.Answered answer, Situation situation) {
+        public PlacementReview.Status status() {
+            return answer.status();
+        }
+    }
 
     /**
      * What the page asks.
@@ -167,6 +182,8 @@ public final class PlacementReviews {
         if (spec.state().isEmpty()) {
             caller.authorize(namespace);
         }
+        MemoryWatch memory = new MemoryWatch(memoryIsLow);
+        memory.check();
         Situation situation =
                 spec.state().map(state -> inline(state, problems)).orElseGet(live::read);
         Manifests applied = applied(spec, namespace, situation, problems);
@@ -193,8 +210,14 @@ public final class PlacementReviews {
             }
         }
         return switch (PlacementReview.answer(
-                situation.requiring(required), applied, spec, caller::isGone)) {
-            case Conclusion.Answered answered -> new Reviewed(spec, answered.status(), situation);
+                situation.requiring(required),
+                applied,
+                spec,
+                () -> {
+                    memory.check();
+                    return caller.isGone();
+                })) {
+            case Conclusion.Answered answered -> new Reviewed(spec, answered, situation);
             case Conclusion.Refused refused ->
                     throw new RefusedReview(FailureStatus.INVALID, refused.problems());
         };

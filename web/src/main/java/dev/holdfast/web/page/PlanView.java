@@ -14,21 +14,27 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The answer of one dry run: its verdict with the reasons, and its tables. */
-record PlanView(Status status) {
+record PlanView(Status status, boolean afterLoss) {
     private static final int MOST_REASONS = 20;
     private static final int UNFOLDED_GOALS = 8;
 
-    /**
-     * @param id of the sentence with the verdict
-     */
-    Html verdict(String id) {
-        String style = status.probable().isPresent() ? "probably" : status.verdict().toString();
-        return Html.all(
+    /** The verdict of the whole page. */
+    Html verdict() {
+        return answer(
                 Html.of(
-                        "<p class=\"verdict is-{}\" id=\"{}\">{}</p>\n",
-                        style,
-                        id,
-                        status.summary()),
+                        "<p class=\"verdict is-{}\" id=\"verdict\">{}</p>\n",
+                        status.probable().isPresent() ? "probably" : status.verdict().toString(),
+                        status.summary()));
+    }
+
+    /** The answer as plain text, where the page has a worse verdict. */
+    Html partAnswer() {
+        return answer(Html.of("<p class=\"part\">{}</p>\n", status.summary()));
+    }
+
+    private Html answer(Html summary) {
+        return Html.all(
+                summary,
                 status.moreReasons().isEmpty()
                         ? Html.NONE
                         : Html.of(
@@ -81,7 +87,11 @@ record PlanView(Status status) {
         Html table =
                 Html.table(
                         "Failures",
-                        List.of("If this fails", "Now", "Then", "Because"),
+                        List.of(
+                                "If this fails",
+                                "Now",
+                                afterLoss ? "Survives a further loss" : "Then",
+                                "Because"),
                         PlacementText.goalRows(status).stream().map(PlanView::row));
         return status.goals().size() > UNFOLDED_GOALS
                         && status.goals().stream()

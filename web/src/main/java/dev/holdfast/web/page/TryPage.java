@@ -27,6 +27,9 @@ import java.util.stream.Stream;
  * limits.
  */
 record TryPage(Layout layout, ReviewEndpoint dryRun) {
+    private static final Html TO_FORM =
+            Html.of("<p><a href=\"#manifest\">Change the question</a></p>\n");
+
     /**
      * What the user has entered.
      *
@@ -96,43 +99,43 @@ record TryPage(Layout layout, ReviewEndpoint dryRun) {
         PlacementReviews.Reviewed own =
                 dryRun.review(
                         request, new PlacementReviews.Form(form.manifest, form.namespace, trouble));
-        PlanView first = new PlanView(own.status());
+        boolean afterLoss = !own.spec().lose().isEmpty();
+        PlanView first = new PlanView(own.answer().own(), afterLoss);
+        Html heading =
+                trouble.isEmpty()
+                        ? Html.NONE
+                        : Html.of(
+                                "<h2>If you {} {}</h2>\n",
+                                form.drains ? "drain" : "lose",
+                                form.target);
+        ClusterView view = own.situation().view();
         if (trouble.isEmpty() || own.status().objects().isEmpty()) {
+            PlanView only = new PlanView(own.status(), afterLoss);
             return Html.all(
-                    trouble.isEmpty()
-                            ? Html.NONE
-                            : Html.of(
-                                    "<h2>If you {} {}</h2>\n",
-                                    form.drains ? "drain" : "lose",
-                                    form.target),
-                    first.verdict("verdict"),
-                    map(own, first.pods(own.situation().view())),
-                    first.details());
+                    heading, only.verdict(), TO_FORM, map(own, only.pods(view)), only.details());
         }
-        // A manifest narrows the question to its own workloads.
+        // A manifest narrows the question to its own workloads, so the others need a second one.
         PlanView running =
                 new PlanView(
-                        dryRun.review(request, new PlacementReviews.Form("", "", trouble))
-                                .status());
-        List<Html> verdicts =
-                List.of(
-                        Html.of("<h2>The manifest</h2>\n{}", first.verdict("verdict")),
-                        Html.of(
-                                "<h2>The databases that run now</h2>\n{}",
-                                running.verdict("running")));
+                        dryRun.review(request, new PlacementReviews.Form("", "", trouble)).status(),
+                        afterLoss);
+        boolean manifestDecides = first.weight() >= running.weight();
         Set<String> drawn = new HashSet<>();
-        ClusterView view = own.situation().view();
         return Html.all(
-                Html.all(
-                        (running.weight() > first.weight() ? verdicts.reversed() : verdicts)
-                                .stream()),
+                heading,
+                (manifestDecides ? first : running).verdict(),
+                TO_FORM,
                 map(
                         own,
                         Stream.concat(first.pods(view), running.pods(view))
                                 .filter(pod -> drawn.add(pod.key()))),
                 Html.of(
-                        "<h2>The manifest in detail</h2>\n{}<h2>The running databases in detail</h2>\n{}",
-                        first.details(),
+                        "<h2>The manifest alone</h2>\n{}{}",
+                        manifestDecides ? Html.NONE : first.partAnswer(),
+                        first.details()),
+                Html.of(
+                        "<h2>The databases that run now</h2>\n{}{}",
+                        manifestDecides ? running.partAnswer() : Html.NONE,
                         running.details()));
     }
 

@@ -227,8 +227,11 @@ final class MapIT {
         browser.picture(PICTURES.resolve("try-drain.png"));
 
         assertThat(each(".verdict", "it.id + ' ' + it.className"))
-                .containsExactly("running verdict is-no", "verdict verdict is-yes");
-        assertThat(each("#running", "it.textContent").getFirst()).contains("cassandra");
+                .containsExactly("verdict verdict is-no");
+        assertThat(each("#verdict", "it.textContent").getFirst()).contains("cassandra");
+        assertThat(each(".part", "it.textContent").getFirst())
+                .startsWith("Yes")
+                .doesNotContain("Not judged");
         assertThat(nodesOf("[data-pod='db/pay-1']")).hasSize(1);
     }
 

@@ -1,0 +1,60 @@
+package dev.holdfast.replica;
+
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ListedFact;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Tells whether a node could take a pod if it were empty. A pod that asks for a GPU, for example,
+ * cannot fail over to a node without one.
+ */
+public final class NodeSize {
+    private NodeSize() {}
+
+    /**
+     * Whether the node's allocatable resources cover the pod's requests. A node without {@code
+     * allocatable} does.
+     */
+    static boolean holds(ClusterView view, PodState pod, NodeState node) {
+        Map<String, Long> allocatable = node.allocatable();
+        return allocatable.isEmpty()
+                || pod.needs().requests().entrySet().stream()
+                        .allMatch(request ->
+                                request.getValue() <= allocatable.getOrDefault(request.getKey(), 0L)
+                                        || (!allocatable.containsKey(request.getKey())
+                                                && isDevice(view, pod, request.getKey())));
+    }
+
+    /** Returns a cache key that is equal for pods that the same nodes hold. */
+    static Object key(ClusterView view, PodState pod) {
+        Map<String, Long> requests = pod.needs().requests();
+        return List.of(
+                requests,
+                requests.keySet().stream()
+                        .filter(resource -> isDevice(view, pod, resource))
+                        .sorted()
+                        .toList());
+    }
+
+    /**
+     * Whether a DeviceClass serves an extended resource, or the pod runs with it on a node that
+     * does not list it.
+     */
+    public static boolean isDevice(ClusterView view, PodState pod, String resource) {
+        return resource.contains("/")
+                && (view.listed()
+                                .about(ListedFact.DeviceResource.class, resource)
+                                .findAny()
+                                .isPresent()
+                        || pod.node()
+                                .map(view::node)
+                                .filter(node ->
+                                        pod.ready()
+                                                && !node.allocatable().isEmpty()
+                                                && !node.allocatable().containsKey(resource))
+                                .isPresent());
+    }
+}

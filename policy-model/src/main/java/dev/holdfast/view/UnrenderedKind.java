@@ -1,0 +1,41 @@
+package dev.holdfast.view;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The kinds of objects that stand for manifests which a dry run does not see. Holdfast renders
+ * nothing itself, so its answer names them and says how to render them.
+ */
+public enum UnrenderedKind {
+    HelmRelease(".fluxcd.io", "helm template NAME CHART -n NAMESPACE -f VALUES"),
+    /** That of k3s and RKE2. */
+    HelmChart("helm.cattle.io", "helm template NAME CHART -n NAMESPACE -f VALUES"),
+    /** That of Flux, and Kustomize's own file. */
+    Kustomization("kustomize.", "kubectl kustomize FOLDER"),
+    Application("argoproj.io", "argocd app manifests NAME"),
+    ApplicationSet("argoproj.io", "argocd app manifests NAME");
+
+    private final String inGroup;
+    private final String command;
+
+    UnrenderedKind(String inGroup, String command) {
+        this.inGroup = inGroup;
+        this.command = command;
+    }
+
+    /** Whether an object of this API group and kind is one. */
+    public static boolean has(String group, String kind) {
+        return of(kind).filter(found -> group.contains(found.inGroup)).isPresent();
+    }
+
+    /** Returns the one of this name. Other API groups may have a kind of the same name. */
+    public static Optional<UnrenderedKind> of(String kind) {
+        return Stream.of(values()).filter(each -> each.name().equals(kind)).findFirst();
+    }
+
+    /** Says how to get its manifests judged, as a clause. */
+    public String howToRender() {
+        return "render it, and plan the result: " + command + " | holdfast plan -f -";
+    }
+}
