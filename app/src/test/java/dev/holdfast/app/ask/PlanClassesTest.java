@@ -97,6 +97,12 @@ final class PlanClassesTest {
     @CsvSource({
         "driver.longhorn.io, numberOfReplicas: three",
         "driver.longhorn.io, dataLocality: strict",
+        "driver.longhorn.io, staleReplicaTimeout: 30m",
+        "driver.longhorn.io, encrypted: luks",
+        "driver.longhorn.io, freezeFilesystemForSnapshot: always",
+        "driver.longhorn.io, frontend: ublk",
+        "driver.longhorn.io, recurringJobSelector: daily",
+        "io.openebs.csi-mayastor, protocol: iscsi",
         "io.openebs.csi-mayastor, repl: 0",
         "pxd.portworx.com, repl: \"\"",
         "linstor.csi.linbit.com, placementCount: two"

@@ -25,9 +25,8 @@ final class LayoutReader {
     /** From longhorn-manager, {@code csi/util.go} and {@code csi/node_server.go}. */
     private static final String HARMLESS_IN_LONGHORN =
             """
-            staleReplicaTimeout fsType mkfsParams nfsOptions encrypted disableRevisionCounter
-            unmapMarkSnapChainRemoved freezeFilesystemForSnapshot strictTopology
-            backupTargetName backupBlockSize fromBackup ublk* nvmeTcpNrIoQueues exclusive
+            fsType mkfsParams nfsOptions recurringJobs strictTopology backupTargetName
+            backupBlockSize fromBackup
             shareType shareManagerNodeSelector shareManagerTolerations
             """;
 
@@ -58,7 +57,7 @@ final class LayoutReader {
 
     private static final Set<String> SWITCH = Set.of("ignored", "enabled", "disabled");
     private static final Set<String> FRONTENDS = Set.of("blockdev", "iscsi");
-    private static final Set<String> FRONTENDS_OF_V2 = Set.of("blockdev", "iscsi", "nvmf", "ublk");
+    private static final Set<String> FRONTENDS_OF_V2 = Set.of("blockdev", "nvmf", "ublk");
 
     /** What Go's strconv.ParseBool takes. */
     private static final Set<String> TRUE = Set.of("1", "t", "T", "true", "True", "TRUE");
@@ -66,6 +65,7 @@ final class LayoutReader {
     private static final Set<String> FALSE = Set.of("0", "f", "F", "false", "False", "FALSE");
     private static final Pattern TAG =
             Pattern.compile("([-.a-z0-9]{1,253}/)?[A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?");
+    private static final Pattern INTEGER = Pattern.compile("[-+]?[0-9]{1,18}");
     private static final int MOST_LONGHORN_REPLICAS = 20;
 
     private LayoutReader() {}
@@ -118,19 +118,11 @@ final class LayoutReader {
         if (given.take("dataEngine", Set.of("v1", "v2")).equals("v2")) {
             traits.add(Trait.BLOCK_DISK);
         }
-        given.require(
-                "frontend",
-                (traits.contains(Trait.BLOCK_DISK) ? FRONTENDS_OF_V2 : FRONTENDS)::contains);
-        given.require(
-                "replicaAutoBalance",
-                Set.of("ignored", "disabled", "least-effort", "best-effort")::contains);
-        given.require("recurringJobSelector", LayoutReader::isJsonList);
-        given.require("recurringJobs", LayoutReader::isJsonList);
-        if (TRUE.contains(
-                given.require("share", text -> TRUE.contains(text) || FALSE.contains(text)))) {
+        checkHarmlessValues(given, traits.contains(Trait.BLOCK_DISK));
+        if (TRUE.contains(given.require("share", LayoutReader::isBoolean))) {
             traits.add(Trait.SHARED);
         }
-        if (given.take("migratable").equals("true")) {
+        if (TRUE.contains(given.require("migratable", LayoutReader::isBoolean))) {
             traits.add(Trait.MIGRATABLE);
         }
         int copies =
@@ -143,9 +135,27 @@ final class LayoutReader {
         return layout(VolumeLayout.LONGHORN, copies, traits, places, given);
     }
 
+    /** These do not affect the copies, but Longhorn makes no volume if it cannot parse one. */
+    private static void checkHarmlessValues(ClassParameters given, boolean v2) {
+        given.require("frontend", (v2 ? FRONTENDS_OF_V2 : FRONTENDS)::contains);
+        given.require(
+                "replicaAutoBalance",
+                Set.of("ignored", "disabled", "least-effort", "best-effort")::contains);
+        given.require("recurringJobSelector", LayoutReader::isJsonList);
+        Stream.of("unmapMarkSnapChainRemoved", "freezeFilesystemForSnapshot")
+                .forEach(key -> given.require(key, SWITCH::contains));
+        Stream.of("encrypted", "disableRevisionCounter", "exclusive")
+                .forEach(key -> given.require(key, LayoutReader::isBoolean));
+        Stream.of("staleReplicaTimeout", "ublkNumberOfQueue", "ublkQueueDepth", "nvmeTcpNrIoQueues")
+                .forEach(key -> given.require(key, INTEGER.asMatchPredicate()));
+    }
+
+    private static boolean isBoolean(String text) {
+        return TRUE.contains(text) || FALSE.contains(text);
+    }
+
     /**
-     * Longhorn splits at commas only, and refuses a tag that is no qualified name, such as one with
-     * a space.
+     * Longhorn splits at commas only. A tag is a qualified name, so no disk has one with a space.
      */
     private static List<String> tags(ClassParameters given, String key) {
         given.refuse(key, list -> !Stream.of(list.split(",", -1)).allMatch(TAG.asMatchPredicate()));
