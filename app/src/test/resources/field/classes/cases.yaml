@@ -108,3 +108,11 @@
   command: [plan, -f, one-pod-node.json, --state, portworx-storage-taint.json]
   exit: [0, 2]
   why: Stork's webhook gives a pod with a Portworx volume the toleration for this taint.
+- name: two-volumes-under-required-locality
+  command: [plan, -f, two-required-volumes.json, --state, mayastor-two-copies.json]
+  exit: [2]
+  why: The pod needs a node with a copy of both volumes, and their second copies may be on different nodes.
+- name: named-node-with-a-taint
+  command: [plan, -f, named-node.json, --state, mayastor-tainted.json]
+  exit: [0, 2]
+  why: A pod with a nodeName passes no scheduler, so a NoSchedule taint does not keep it away.

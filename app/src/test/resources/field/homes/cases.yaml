@@ -87,3 +87,23 @@
   exit: [0, 1, 2]
   lacks: [No pod has a replicated volume]
   why: The claim of the pod is not in the dump, so nothing says whether its volume is replicated.
+- name: survive-names-the-missing-memory
+  folder: other-nodes-are-too-small
+  command: [survive, --state, cluster.yaml]
+  exit: [0]
+  contains: [no other node has enough memory]
+- name: survive-names-the-node-name
+  folder: template-names-its-node
+  command: [survive, --state, cluster.yaml]
+  exit: [0]
+  contains: [its template has a nodeName]
+- name: survive-names-the-tie-breaker
+  folder: tie-breaker-is-down
+  command: [survive, --state, cluster.yaml]
+  exit: [0]
+  contains: [n3 is down]
+- name: why-names-the-node-name
+  folder: template-names-its-node
+  command: [why, db/zigbee-0, --state, cluster.yaml]
+  exit: [0]
+  contains: [the pod template has the nodeName n1]

@@ -110,9 +110,11 @@ public final class AppliedObjects implements ObjectSink {
                     named,
                     new ManifestObject(
                             id.kind(),
-                            WITHOUT_NAMESPACE.contains(id.kind())
-                                    ? named.name()
-                                    : named.namespace() + "/" + named.name(),
+                            named.name().isEmpty()
+                                    ? "without a name"
+                                    : WITHOUT_NAMESPACE.contains(id.kind())
+                                            ? named.name()
+                                            : named.namespace() + "/" + named.name(),
                             use,
                             pod));
         } catch (MalformedObjectException e) {

@@ -13,8 +13,9 @@ import java.util.Optional;
  *
  * @param certain false if something that was not read may prevent it
  * @param cause a clause
+ * @param byNodeName whether the pod is to be corrected, and not the class
  */
-public record ClassFault(boolean certain, String cause) {
+public record ClassFault(boolean certain, String cause, boolean byNodeName) {
     private static final String LOCAL_PATH = "rancher.io/local-path";
 
     /** Finds a fault of the class itself. Whether enough nodes have room is not checked here. */
@@ -49,7 +50,8 @@ public record ClassFault(boolean certain, String cause) {
                         of(
                                 made,
                                 true,
-                                "it waits for a scheduler to choose a node, and the pod template has a nodeName"));
+                                "it waits for a scheduler to choose a node, and the pod template has a nodeName"))
+                .map(fault -> new ClassFault(true, fault.cause, true));
     }
 
     /** Creates the fault of a class. */
@@ -57,6 +59,7 @@ public record ClassFault(boolean certain, String cause) {
         return new ClassFault(
                 certain,
                 "StorageClass %s %s no volume: %s"
-                        .formatted(made.name(), certain ? "makes" : "may make", because));
+                        .formatted(made.name(), certain ? "makes" : "may make", because),
+                false);
     }
 }

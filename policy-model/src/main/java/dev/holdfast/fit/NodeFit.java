@@ -79,7 +79,17 @@ public final class NodeFit {
     /** The first reason against a node; empty when the pod can start there. */
     public Optional<Obstacle> obstacle(PodState pod, NodeState node) {
         return staticObstacle(view, pod, node)
-                .map(kind -> Obstacle.of(kind, kind == Kind.Taint ? passingTaint(pod, node) : ""))
+                .map(kind ->
+                        Obstacle.of(
+                                kind,
+                                switch (kind) {
+                                    case Taint -> passingTaint(pod, node);
+                                    case NodeAffinity ->
+                                            pod.namedNode()
+                                                    .filter(named -> !named.equals(node.name()))
+                                                    .orElse("");
+                                    default -> "";
+                                }))
                 .or(() -> of(pod).obstacle(node))
                 .or(() -> tooLittle(pod, node));
     }

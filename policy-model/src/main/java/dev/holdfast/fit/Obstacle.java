@@ -81,7 +81,10 @@ public record Obstacle(
             case VolumeUnavailable -> "the volume of claim " + subject + " cannot be mounted now";
             case TooSmall -> "the node has too little " + subject;
             case Taint -> "the pod does not tolerate a taint of the node";
-            case NodeAffinity -> "the pod's nodeSelector or node affinity excludes the node";
+            case NodeAffinity ->
+                    subject.isEmpty()
+                            ? "the pod's nodeSelector or node affinity excludes the node"
+                            : "the pod template has the nodeName " + Printable.escape(subject);
             case Volume -> "a volume of the pod cannot be attached or made there";
             case VolumeInUse -> "pod " + subject + " has its volume in use";
         };
@@ -135,7 +138,10 @@ public record Obstacle(
                                         .formatted(node, Printable.escape(subject));
                     };
             case NodeAffinity ->
-                    "let the nodeSelector or node affinity of the pod template allow " + node;
+                    subject.isEmpty()
+                            ? "let the nodeSelector or node affinity of the pod template allow "
+                                    + node
+                            : "remove the nodeName from the pod template";
             case Volume -> "add a node where its volumes are";
             case VolumeInUse ->
                     "run it on the node of " + subject + ", or after that pod has ended";

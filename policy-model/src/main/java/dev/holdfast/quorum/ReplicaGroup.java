@@ -126,7 +126,7 @@ public final class ReplicaGroup {
     /** A measure, and how many of its units may be lost before the margin is 0. */
     private record Spare(Measure measure, int units) {}
 
-    /** Has a caller told of its {@link #work} after each search. Returns this group. */
+    /** Reports its {@link #work} to a caller after each search. Returns this group. */
     public ReplicaGroup meteredBy(LongConsumer caller) {
         meter = caller;
         return this;

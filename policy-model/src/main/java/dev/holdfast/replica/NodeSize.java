@@ -6,6 +6,7 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Tells whether a node could take a pod if it were empty. A pod that asks for a GPU, for example,
@@ -19,13 +20,20 @@ public final class NodeSize {
      * allocatable} does.
      */
     static boolean holds(ClusterView view, PodState pod, NodeState node) {
+        return lacking(view, pod, node).findAny().isEmpty();
+    }
+
+    /** Returns the resources of which the node has less than the pod requests, in no order. */
+    public static Stream<String> lacking(ClusterView view, PodState pod, NodeState node) {
         Map<String, Long> allocatable = node.allocatable();
         return allocatable.isEmpty()
-                || pod.needs().requests().entrySet().stream()
-                        .allMatch(request ->
-                                request.getValue() <= allocatable.getOrDefault(request.getKey(), 0L)
-                                        || (!allocatable.containsKey(request.getKey())
-                                                && isDevice(view, pod, request.getKey())));
+                ? Stream.empty()
+                : pod.needs().requests().entrySet().stream()
+                        .filter(request ->
+                                request.getValue() > allocatable.getOrDefault(request.getKey(), 0L)
+                                        && (allocatable.containsKey(request.getKey())
+                                                || !isDevice(view, pod, request.getKey())))
+                        .map(Map.Entry::getKey);
     }
 
     /** Returns a cache key that is equal for pods that the same nodes hold. */

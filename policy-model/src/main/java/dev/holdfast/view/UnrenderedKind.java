@@ -12,7 +12,9 @@ public enum UnrenderedKind {
     /** That of k3s and RKE2. */
     HelmChart("helm.cattle.io", "helm template NAME CHART -n NAMESPACE -f VALUES"),
     /** That of Flux, and Kustomize's own file. */
-    Kustomization("kustomize.", "kubectl kustomize FOLDER"),
+    Kustomization(
+            "kustomize.",
+            "flux build kustomization NAME --path FOLDER --kustomization-file FILE --dry-run"),
     Application("argoproj.io", "argocd app manifests NAME"),
     ApplicationSet("argoproj.io", "argocd app manifests NAME");
 
@@ -36,6 +38,9 @@ public enum UnrenderedKind {
 
     /** Says how to get its manifests judged, as a clause. */
     public String howToRender() {
-        return "render it, and plan the result: " + command + " | holdfast plan -f -";
+        return "render it, and plan the result: "
+                + command
+                + " | holdfast plan -f -"
+                + (this == Kustomization ? " (without Flux: kubectl kustomize FOLDER)" : "");
     }
 }

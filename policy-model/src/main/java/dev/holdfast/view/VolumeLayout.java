@@ -85,6 +85,8 @@ public record VolumeLayout(
         OWN_DISKS,
         /** The volume is ReadWriteMany, whatever its claim asks for. */
         SHARED,
+        /** The file server of a ReadWriteMany volume may run only on some nodes. */
+        SERVER_ON_SOME_NODES,
         /** The copies need Longhorn's disks of the type {@code block}, as its engine v2 does. */
         BLOCK_DISK,
         /** A copy takes room only as it is written. */

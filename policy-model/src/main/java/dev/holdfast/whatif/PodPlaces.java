@@ -301,6 +301,11 @@ public final class PodPlaces {
     public String message(OfNode node, Reason reason) {
         return switch (reason.code()) {
             case NODE_LOST -> "the node is down for good";
+            case NOT_FOR_POD ->
+                    pod.namedNode()
+                            .filter(named -> !named.equals(node.node.name()))
+                            .map(named -> Obstacle.of(Obstacle.Kind.NodeAffinity, named).message())
+                            .orElse(reason.message());
             case DOMAIN_LABEL_MISSING -> "the node has no label " + missingLabel(node.node);
             default -> reason.message();
         };

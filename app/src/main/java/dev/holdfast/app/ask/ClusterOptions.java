@@ -382,6 +382,16 @@ final class ClusterOptions {
             return judged(more, Optional.empty(), ExitCode.DATA, err);
         }
         Questions whole = judged(more, Optional.of(""), ExitCode.DATA, err);
+        Optional<String> unknown =
+                namespace()
+                        .filter(name ->
+                                !whole.situation().view().hasPods(name)
+                                        && whole.situation().view().statefulSets(name).isEmpty()
+                                        && whole.situation().view().policies(name).isEmpty());
+        if (unknown.isPresent()) {
+            throw new CommandFailed(
+                    ExitCode.DATA, "there is no database in namespace " + unknown.get());
+        }
         return namespace()
                 .map(name ->
                         new Questions(

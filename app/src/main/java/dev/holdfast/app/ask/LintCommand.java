@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
         footerHeading = "%nExamples:%n",
         footer = {
             "  holdfast lint  # the policies of your cluster",
-            "  holdfast lint policy.yaml cluster.yaml"
+            "  holdfast lint --policy policy.yaml cluster.yaml"
         },
         mixinStandardHelpOptions = true)
 public final class LintCommand implements Callable<Integer> {

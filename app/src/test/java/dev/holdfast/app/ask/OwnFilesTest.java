@@ -50,6 +50,7 @@ final class OwnFilesTest {
         assertThat(all.exitCode()).as(all.err()).isLessThan(3);
         assertThat(one.exitCode()).as(one.err()).isLessThan(3);
         assertThat(one.out()).doesNotContain("cassandra/");
+        assertThat(Run.of(command, "-n", "nope", "--state", DEMO).exitCode()).isEqualTo(65);
     }
 
     @Test
@@ -62,7 +63,7 @@ final class OwnFilesTest {
         Run run = Run.of("plan", "-f", file.toString(), "--state", DEMO);
 
         assertThat(run.exitCode()).isEqualTo(65);
-        assertThat(run.err()).contains("kubectl kustomize FOLDER | holdfast plan -f -");
+        assertThat(run.err()).contains("flux build kustomization NAME", "kubectl kustomize FOLDER");
     }
 
     @Test

@@ -139,6 +139,18 @@ final class PlanClassesTest {
                 .contains(text);
     }
 
+    @ParameterizedTest
+    @CsvSource({"Once, 0", "Many, 2"})
+    void theNodesOfAFileServerMatterOnlyForASharedVolume(String mode, String exit) {
+        addLonghorn(NODES, "");
+
+        assertThat(
+                        said(
+                                withClass(LONGHORN, "shareManagerNodeSelector: 'nfs:true'")
+                                        .apply(NOTES.replace("Once", mode))))
+                .startsWith(exit);
+    }
+
     @Test
     void aPinnedVolumeCannotBeShared() {
         addLonghorn(NODES, "");

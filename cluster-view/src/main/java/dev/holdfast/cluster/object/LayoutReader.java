@@ -27,7 +27,7 @@ final class LayoutReader {
             """
             fsType mkfsParams nfsOptions recurringJobs strictTopology backupTargetName
             backupBlockSize fromBackup
-            shareType shareManagerNodeSelector shareManagerTolerations
+            shareType shareManagerTolerations
             """;
 
     /** From mayastor-control-plane, {@code csi-driver/src/context.rs}. */
@@ -119,6 +119,9 @@ final class LayoutReader {
             traits.add(Trait.BLOCK_DISK);
         }
         checkHarmlessValues(given, traits.contains(Trait.BLOCK_DISK));
+        if (!given.take("shareManagerNodeSelector").isEmpty()) {
+            traits.add(Trait.SERVER_ON_SOME_NODES);
+        }
         if (TRUE.contains(given.require("share", LayoutReader::isBoolean))) {
             traits.add(Trait.SHARED);
         }
@@ -165,7 +168,8 @@ final class LayoutReader {
     private static boolean isJsonList(String text) {
         try {
             JsonNode tree = JsonMapper.shared().readTree(text);
-            return tree.isArray() || tree.isNull();
+            return (tree.isArray() && tree.valueStream().allMatch(JsonNode::isObject))
+                    || tree.isNull();
         } catch (JacksonException _) {
             return false;
         }

@@ -66,7 +66,7 @@ public final class Operators {
     public static MalformedObjectException tooMany() {
         return new MalformedObjectException(
                 "spec",
-                "is too many for one question: the operators' resources make more than %d pods and claims"
+                "asks for too many pods: in one question, the operators' resources may make %d pods and claims"
                         .formatted(MOST_OBJECTS));
     }
 }

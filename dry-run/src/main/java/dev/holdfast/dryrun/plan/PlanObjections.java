@@ -125,7 +125,7 @@ final class PlanObjections {
      * Records a pod, given as {@code namespace/name}, that has no node in the plan and may yet get
      * one.
      */
-    void mayYetStart(String pod) {
+    void recordMayYetStart(String pod) {
         mayYetStart.add(pod);
     }
 

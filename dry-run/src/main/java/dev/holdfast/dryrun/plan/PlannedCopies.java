@@ -3,8 +3,11 @@ package dev.holdfast.dryrun.plan;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.fit.ClassFault;
+import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.PodLocality;
+import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeAffinity;
@@ -128,9 +131,22 @@ final class PlannedCopies {
                             claim,
                             storageClass,
                             kind,
-                            classes.unknownOf(storageClass).or(() -> ofClone(claim, storageClass)),
+                            classes.unknownOf(storageClass)
+                                    .or(() -> ofClone(claim, storageClass))
+                                    .or(() -> ofFileServer(claim, storageClass)),
                             checks));
         });
+    }
+
+    private static Optional<String> ofFileServer(ClaimState claim, StorageClassState storageClass) {
+        VolumeLayout layout = storageClass.layout();
+        return Optional.of(
+                        "StorageClass %s has a shareManagerNodeSelector, so few nodes may be able to serve claim %s"
+                                .formatted(storageClass.name(), claim.key()))
+                .filter(_ ->
+                        layout.has(VolumeLayout.Trait.SERVER_ON_SOME_NODES)
+                                && (claim.access() == AccessModes.MANY_NODES
+                                        || layout.has(VolumeLayout.Trait.SHARED)));
     }
 
     /** Only Longhorn gives a clone the copies of its class, in places of their own. */
@@ -326,7 +342,9 @@ final class PlannedCopies {
         Set<String> gone = lost.stream().map(NodeState::name).collect(Collectors.toSet());
         List<Boolean> ways =
                 ofPolicy.stream()
-                                .filter(NewVolume::needsPodNear)
+                                .filter(volume ->
+                                        volume.needsPodNear()
+                                                || isLocalByRule(placed, policy, volume.pod))
                                 .collect(
                                         Collectors.groupingBy(
                                                 volume -> volume.pod.name(), Collectors.counting()))
@@ -344,6 +362,14 @@ final class PlannedCopies {
                                                 ofPolicy,
                                                 node -> distance(node, gone, failure, domains),
                                                 apart))));
+    }
+
+    private static boolean isLocalByRule(ClusterView view, PolicyMembers policy, PodState pod) {
+        return PodLocality.isRequired(view, pod)
+                || policy.rolesOf(pod).stream()
+                        .anyMatch(role ->
+                                policy.roles().get(role).role().dataLocality().mode()
+                                        == DataLocality.Mode.Required);
     }
 
     private List<NewVolume> volumesOf(List<PodState> pods) {

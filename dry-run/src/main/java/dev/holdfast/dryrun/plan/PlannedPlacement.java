@@ -147,7 +147,7 @@ final class PlannedPlacement {
                     fault.certain(),
                     fault.cause(),
                     Optional.of(
-                            pod.namedNode().isPresent()
+                            fault.byNodeName()
                                     ? StartTrouble.WITHOUT_NODE_NAME
                                     : StartTrouble.CORRECT_CLASS));
             if (fault.certain()) {
@@ -254,14 +254,17 @@ final class PlannedPlacement {
 
     /**
      * Some clusters run the admission plugin ExtendedResourceToleration, which lets a pod that
-     * requests a GPU tolerate the GPU's taint.
+     * requests a GPU tolerate the GPU's taint. A pod with a nodeName passes no scheduler, and the
+     * kubelet heeds only NoExecute taints.
      */
     private boolean mayGetToleration(PodState pod, NodeState node) {
         List<NodeState.Taint> others =
                 node.taints().stream()
                         .filter(taint ->
                                 !pod.needs().requests().containsKey(taint.key())
-                                        && !isStorks(pod, taint))
+                                        && !isStorks(pod, taint)
+                                        && !(pod.namedNode().isPresent()
+                                                && taint.effect().equals("NoSchedule")))
                         .toList();
         return admission.isNew(pod)
                 && node.schedulable()
@@ -368,7 +371,7 @@ final class PlannedPlacement {
                         .orElse("there is no other node");
         boolean uncertain = mayGetANode(pod, places);
         if (uncertain) {
-            objections.mayYetStart(pod.key());
+            objections.recordMayYetStart(pod.key());
         }
         List<String> later = places.afterWait();
         Optional<String> home =

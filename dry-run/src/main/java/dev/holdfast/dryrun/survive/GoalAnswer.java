@@ -59,9 +59,14 @@ public record GoalAnswer(String failure, Result result, String because, boolean 
                 && goal.breakingFailure().orElse(List.of()).size() == 1) {
             // For example: "it is tied to node n1; without that, the data is lost".
             because =
-                    "it is tied to %s; without that, the data %s"
+                    "it is tied to %s%s; without that, the data %s"
                             .formatted(
                                     goal.breakingFailure().orElseThrow().getFirst().text(),
+                                    policy.members().stream()
+                                            .findFirst()
+                                            .flatMap(pod -> SinglePodTie.of(databases.view(), pod))
+                                            .map(" (%s)"::formatted)
+                                            .orElse(""),
                                     Wording.lost(goal.lost()));
         } else {
             because = Wording.because(chosen, goal);

@@ -61,6 +61,9 @@ public final class SurviveBrief {
                                         "",
                                         Wording.names(note.policies())
                                                 + ": Failover does not come by itself. --verbose says why."));
+        answer.storage().stream()
+                .filter(note -> note.kind() == StorageNote.Kind.FreeRoom)
+                .forEach(note -> lines.add("", note.text()));
         SurviveText.closing(answer, lines);
 
         return lines.gap()

@@ -383,17 +383,21 @@ public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) 
     }
 
     /**
-     * Where a volume needs a majority, a node that is down takes its vote along, even that of a
-     * tie-breaker.
+     * Returns the nodes that are down, and whose votes the volume's quorum lacks. That includes a
+     * tie-breaker's node.
      */
-    private Optional<Remedy> ofLostVote(String node) {
+    public Stream<String> lostVoters() {
         return listed.copies().stream()
                 .map(Copy::node)
                 .filter(other ->
                         listed.usable() == Amount.Word.Majority
-                                && !other.equals(node)
                                 && view.node(other) != null
-                                && !listed.runs(view, other))
+                                && !listed.runs(view, other));
+    }
+
+    private Optional<Remedy> ofLostVote(String node) {
+        return lostVoters()
+                .filter(other -> !other.equals(node))
                 .findFirst()
                 .map(down ->
                         new Remedy.InWords(
