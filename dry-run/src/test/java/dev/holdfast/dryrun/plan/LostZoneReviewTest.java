@@ -1,11 +1,14 @@
 package dev.holdfast.dryrun.plan;
 
+import static dev.holdfast.testkit.Answers.NOW;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dryrun.plan.PlacementReview.Spec;
 import dev.holdfast.dryrun.plan.PlacementReview.Status;
 import dev.holdfast.dryrun.plan.PlacementReview.Verdict;
+import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeAffinity;
@@ -83,6 +86,30 @@ final class LostZoneReviewTest extends Planned {
                         List.of("zone=a"));
 
         assertThat(answer(all).summary()).isEqualTo("No: db/db does not work without zone a.");
+    }
+
+    @Test
+    void theLimitGrowsWithTheMembersThatRun() {
+        cluster.db("db-0@a1", "db-1@b1", "db-2@c1").put(set(3, ONE_CPU));
+        StepLimit limit = new StepLimit(4, () -> false);
+        long forNodes = limit.limit();
+
+        var _ =
+                PlacementReview.answer(
+                        new Situation(
+                                cluster.view(),
+                                List.of(),
+                                PresetResources.NONE,
+                                NOW,
+                                true,
+                                List.of()),
+                        Manifests.of(List.of()),
+                        spec(Optional.empty(), List.of(), List.of("zone=a")),
+                        limit);
+
+        assertThat(limit.limit() - forNodes)
+                .as("two looks at each node for each member")
+                .isEqualTo(2 * 4 * 3);
     }
 
     @Test
