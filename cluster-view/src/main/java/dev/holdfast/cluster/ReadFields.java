@@ -26,10 +26,13 @@ final class ReadFields {
     private static final List<String> SETTINGS = List.of("env", "envFrom", "command", "args");
     private static final Pattern CODE = Pattern.compile(" HF1[0-9]*");
 
-    /** What the plug-ins of Kubernetes say. None of these clauses quotes an object. */
+    /**
+     * What the plug-ins of Kubernetes say. These clauses quote nothing but the key of a taint,
+     * which the dump has anyway.
+     */
     private static final Pattern USUAL =
             Pattern.compile(
-                    "(0/\\d+ nodes are available|preemption|no candidate node for preemption|pod has unbound immediate PersistentVolumeClaims|\\d+ (Insufficient (cpu|memory|ephemeral-storage)|(node\\(s\\)|Preemption|No preemption|Too many) (Pod|PersistentVolume|[-a-z'/() ]){1,100}))[:,.]?");
+                    "(0/\\d+ nodes are available|preemption|no candidate node for preemption|pod has unbound immediate PersistentVolumeClaims|\\d+ (Insufficient (cpu|memory|ephemeral-storage)|node\\(s\\) had untolerated taint \\{[-./\\w]{1,317}: }|(node\\(s\\)|Preemption|No preemption|Too many) (Pod|PersistentVolume|[-a-z'/() ]){1,100}))[:,.]?");
 
     private final List<StorageProfile> profiles;
 
@@ -117,7 +120,7 @@ final class ReadFields {
     }
 
     private static String usualClauses(String message) {
-        return Stream.of(message.split("(?<=[:,.]) ", -1))
+        return Stream.of(message.split("(?<=[:,.]) (?!})", -1))
                 .map(clause ->
                         USUAL.matcher(clause).matches() ? clause : "..." + codes(" " + clause))
                 .collect(Collectors.joining(" "));
