@@ -9,9 +9,9 @@ import java.util.stream.Stream;
  */
 public enum UnrenderedKind {
     HelmRelease(".fluxcd.io", "helm template NAME CHART -n NAMESPACE -f VALUES"),
-    /** That of k3s and RKE2. */
+    /** A chart that k3s or RKE2 installs. */
     HelmChart("helm.cattle.io", "helm template NAME CHART -n NAMESPACE -f VALUES"),
-    /** That of Flux, and Kustomize's own file. */
+    /** A Kustomization of Flux, or Kustomize's own file. */
     Kustomization(
             "kustomize.",
             "flux build kustomization NAME --path FOLDER --kustomization-file FILE --dry-run"),
