@@ -11,6 +11,7 @@ import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.reason.Reason;
+import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.replica.DataPins;
 import dev.holdfast.replica.UsableNodes;
@@ -219,6 +220,11 @@ public final class PodPlaces {
     /** Why the policies refuse a node; empty if they allow it. */
     public List<Reason> reasons(OfNode node) {
         return node.allowedByPolicy() ? List.of() : decision.objections().reasons(node.id);
+    }
+
+    /** The code of the reason against a node. It costs much less than {@link #reasons}. */
+    public Optional<ReasonCode> refusal(OfNode node) {
+        return node.allowedByPolicy() ? Optional.empty() : decision.objections().refusal(node.id);
     }
 
     /** The names of the nodes where the pod may run once it has waited for maxWait, sorted. */

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  *     Holdfast was down, or its copies have moved since
  */
 public record RemotePods(int all, int required) {
-    /** Those of a namespace in which all is well. */
+    /** The count for a namespace in which every pod runs beside its data. */
     public static final RemotePods NONE = new RemotePods(0, 0);
 
     /** Returns the counts of the namespaces that have such pods. It looks at every pod. */

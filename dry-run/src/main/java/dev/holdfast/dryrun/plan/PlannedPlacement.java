@@ -14,7 +14,6 @@ import dev.holdfast.fit.PodAdmission;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.reason.Kubectl;
-import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.replica.UsableNodes;
@@ -258,6 +257,11 @@ final class PlannedPlacement {
      * kubelet heeds only NoExecute taints.
      */
     private boolean mayGetToleration(PodState pod, NodeState node) {
+        if (!node.schedulable()
+                || pod.constraints().toleratesTaintsOf(node)
+                || !admission.isNew(pod)) {
+            return false;
+        }
         List<NodeState.Taint> others =
                 node.taints().stream()
                         .filter(taint ->
@@ -266,10 +270,7 @@ final class PlannedPlacement {
                                         && !(pod.namedNode().isPresent()
                                                 && taint.effect().equals("NoSchedule")))
                         .toList();
-        return admission.isNew(pod)
-                && node.schedulable()
-                && !pod.constraints().toleratesTaintsOf(node)
-                && room.fits(pod, WhatIf.uncordoned(node, others));
+        return room.fits(pod, WhatIf.uncordoned(node, others));
     }
 
     /**
@@ -414,9 +415,7 @@ final class PlannedPlacement {
         for (PodPlaces.OfNode node : places.nodes()) {
             if ((isOnlyFull(node) && mayPreemptOn(pod, node.node()))
                     || mayGetToleration(pod, node.node())
-                    || places.reasons(node).stream()
-                            .map(Reason::code)
-                            .anyMatch(UNCERTAIN_REASONS::contains)) {
+                    || places.refusal(node).filter(UNCERTAIN_REASONS::contains).isPresent()) {
                 return true;
             }
         }

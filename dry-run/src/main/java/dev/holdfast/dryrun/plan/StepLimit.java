@@ -65,8 +65,8 @@ final class StepLimit {
     }
 
     /**
-     * Raises the limit by what it takes to place each running member once more, so that the loss of
-     * a zone fits in any cluster.
+     * Raises the limit by what it takes to place each running member once more. The loss of a zone
+     * places many members, and is no sign of a costly request.
      */
     void allowForMembers(ClusterView view) {
         long[] size = {0};

@@ -7,6 +7,7 @@ import dev.holdfast.app.Main;
 import dev.holdfast.app.Run;
 import dev.holdfast.cluster.StorageServers;
 import dev.holdfast.cluster.live.ClusterListing;
+import dev.holdfast.e2e.fixture.Terminal;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
@@ -122,6 +123,60 @@ final class RunningClusterKT {
         }
 
         assertThat(refusedRequests()).as("no write was even tried").isEqualTo(refusedBefore);
+    }
+
+    @Test
+    void theRoleAndTheJqLineOfThePullRequestPageWork() throws IOException {
+        etcd();
+        String page =
+                Files.readString(Terminal.ROOT.resolve("docs/how-to/check-a-pull-request.md"));
+        cluster.apply(block(page, "yaml"));
+        cluster.kubectl(
+                        "create",
+                        "clusterrolebinding",
+                        "job",
+                        "--clusterrole=holdfast-plan",
+                        "--user=job")
+                .orThrow();
+        String deployment =
+                """
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: {name: web}
+                spec:
+                  selector: {matchLabels: {app: web}}
+                  template:
+                    metadata: {labels: {app: web}}
+                    spec: {containers: [{name: web, image: web}]}
+                """;
+        Path rendered = Files.writeString(folder.resolve("rendered.yaml"), deployment);
+        String[] plan = {"plan", "-f", rendered.toString(), "-n", namespace, "-o", "json"};
+        Path job = cluster.kubeconfigFor("job");
+
+        Run asJob = ask(job, plan);
+        Files.writeString(
+                rendered,
+                deployment
+                        + "---\n{apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: {name: db}}");
+        Run besideARelease = ask(job, plan);
+
+        assertThat(asJob.exitCode()).as(asJob.out() + asJob.err()).isEqualTo(ExitCode.OK);
+        assertThat(asJob.err()).isEmpty();
+        assertThat(jq(page, asJob)).isZero();
+        assertThat(jq(page, besideARelease)).isOne();
+    }
+
+    private static String block(String page, String language) {
+        return page.split("```" + language + "\n", -1)[1].split("```", -1)[0];
+    }
+
+    /** Gives an answer to what follows the pipe in the page's shell line; returns its exit code. */
+    private int jq(String page, Run answer) throws IOException {
+        Terminal terminal = Terminal.ofDeveloper(folder);
+        Files.writeString(folder.resolve("answer.json"), answer.out());
+        return terminal.withOnPath(terminal.installed("scripts/tool", "jq").resolveSibling(""))
+                .run("sh", "-c", block(page, "sh").replaceFirst("^[^|]*", "cat answer.json "))
+                .exitCode();
     }
 
     /** The API server's count of the requests that no role allowed. */
