@@ -16,25 +16,26 @@
   </licenses>
 
   <modules>
-    <module>packaging</module>
-    <module>policy-model</module>
-    <module>presets</module>
-    <module>dry-run</module>
+    <module>policy-model/policy</module>
+    <module>policy-model/engine</module>
     <module>certs</module>
-    <module>kube</module>
-    <module>cluster-view</module>
-    <module>guard</module>
-    <module>controller</module>
-    <module>scheduler-extender</module>
-    <module>admission-webhook</module>
-    <module>reporters</module>
-    <module>operations</module>
     <module>serving</module>
-    <module>web</module>
-    <module>app</module>
-    <module>test-harness</module>
-    <module>benchmarks</module>
-    <module>e2e</module>
+    <module>scheduler-extender</module>
+    <module>admission-webhook/guard</module>
+    <module>admission-webhook/webhooks</module>
+    <module>databases/presets</module>
+    <module>databases/reporters</module>
+    <module>dry-run/questions</module>
+    <module>dry-run/web</module>
+    <module>cluster/kube</module>
+    <module>cluster/view</module>
+    <module>cluster/controller</module>
+    <module>app/operations</module>
+    <module>app/main</module>
+    <module>app/packaging</module>
+    <module>testing/harness</module>
+    <module>testing/benchmarks</module>
+    <module>testing/e2e</module>
   </modules>
 
   <properties>
@@ -72,6 +73,17 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>dev.holdfast</groupId>
+        <artifactId>holdfast-policy</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.holdfast</groupId>
+        <artifactId>holdfast-policy</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
       <dependency>
         <groupId>dev.holdfast</groupId>
         <artifactId>holdfast-policy-model</artifactId>

@@ -1,4 +1,4 @@
-# The Go modules of test-harness are left out: their versions are those that Holdfast is tested with.
+# The Go modules of testing/harness are left out: their versions are those that Holdfast is tested with.
 version: 2
 updates:
   - package-ecosystem: maven

@@ -9,12 +9,16 @@
   </parent>
   <artifactId>holdfast-scheduler-extender</artifactId>
   <name>Holdfast :: scheduler-extender</name>
-  <description>kube-scheduler's extender protocol: codec and the verbs filter, prioritize and preempt, as plain functions from body to answer.</description>
+  <description>kube-scheduler's extender protocol: filter, prioritize and preempt, from route to answer.</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>holdfast-policy-model</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-serving</artifactId>
     </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>
@@ -31,6 +35,12 @@
     <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>holdfast-policy-model</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-policy</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -1,4 +1,4 @@
-# Makes a release of a tag vVERSION: see packaging/README.md. This workflow has not run yet; actionlint checks it.
+# Makes a release of a tag vVERSION: see app/packaging/README.md. This workflow has not run yet; actionlint checks it.
 name: release
 
 on:

@@ -6,9 +6,10 @@
     <groupId>dev.holdfast</groupId>
     <artifactId>holdfast</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>holdfast-guard</artifactId>
-  <name>Holdfast :: guard</name>
+  <name>Holdfast :: admission-webhook/guard</name>
   <description>Who may be placed or go now: decided in order, and written to a ledger before the answer.</description>
 
   <dependencies>
@@ -19,6 +20,12 @@
     <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>holdfast-policy-model</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-policy</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

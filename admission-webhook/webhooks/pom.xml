@@ -6,15 +6,20 @@
     <groupId>dev.holdfast</groupId>
     <artifactId>holdfast</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>holdfast-admission-webhook</artifactId>
-  <name>Holdfast :: admission-webhook</name>
-  <description>The API server's admission hooks, as plain functions from AdmissionReview to answer.</description>
+  <name>Holdfast :: admission-webhook/webhooks</name>
+  <description>The API server's admission hooks, from route to answer.</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>holdfast-policy-model</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-serving</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.holdfast</groupId>
@@ -27,6 +32,12 @@
     <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>holdfast-policy-model</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-policy</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

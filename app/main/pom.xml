@@ -6,9 +6,10 @@
     <groupId>dev.holdfast</groupId>
     <artifactId>holdfast</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>holdfast-app</artifactId>
-  <name>Holdfast :: app</name>
+  <name>Holdfast :: app/main</name>
   <description>Main, configuration, wiring, warm-up and the command line.</description>
 
   <dependencies>
@@ -19,6 +20,12 @@
     <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>holdfast-policy-model</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-policy</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
@@ -118,12 +125,12 @@
       </resource>
       <resource>
         <!-- The pages that explain prints. -->
-        <directory>${project.basedir}/../docs/codes</directory>
+        <directory>${project.basedir}/../../docs/codes</directory>
         <targetPath>dev/holdfast/app/command/codes</targetPath>
       </resource>
       <resource>
         <!-- What crd prints. -->
-        <directory>${project.basedir}/../manifests/crd</directory>
+        <directory>${project.basedir}/../../manifests/crd</directory>
         <includes>
           <include>dataplacementpolicies.holdfast.dev.yaml</include>
           <include>datareports.holdfast.dev.yaml</include>

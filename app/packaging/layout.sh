@@ -44,10 +44,10 @@ renew() {
 lay_out() {
     renew "$1" lib/order
     mkdir "$1/bin" "$1/manifests"
-    cp "$here"/app/target/lib/*.jar "$here/app/target/holdfast-app.jar" "$1/lib/"
+    cp "$here"/app/main/target/lib/*.jar "$here/app/main/target/holdfast-app.jar" "$1/lib/"
     # The JVM cannot keep picocli's old class files in its archive, and searches for each one: so that jar is the first.
     (cd "$1/lib" && printf '%s\n' picocli-*.jar && printf '%s\n' *.jar | grep -v '^picocli-' | LC_ALL=C sort) >"$1/lib/order"
-    cp "$here/packaging/bin/holdfast" "$1/bin/"
+    cp "$here/app/packaging/bin/holdfast" "$1/bin/"
     cp "$here/scripts/serve.jvm" "$here/scripts/report.jvm" "$here/scripts/command.jvm" "$here/LICENSE" "$1/"
     cp -R "$here/manifests/examples" "$1/manifests/"
 }

@@ -6,9 +6,10 @@
     <groupId>dev.holdfast</groupId>
     <artifactId>holdfast</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>holdfast-packaging</artifactId>
-  <name>Holdfast :: packaging</name>
+  <name>Holdfast :: app/packaging</name>
   <description>Trains the image, and writes it without a container engine. A tool of the build: no module depends on it.</description>
 
   <properties>

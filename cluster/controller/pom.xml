@@ -6,9 +6,10 @@
     <groupId>dev.holdfast</groupId>
     <artifactId>holdfast</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>holdfast-controller</artifactId>
-  <name>Holdfast :: controller</name>
+  <name>Holdfast :: cluster/controller</name>
   <description>What Holdfast writes to the cluster: policy status, webhook configurations, members' labels, waiting pods woken, nominated nodes, events. One instance, the leader, writes for all.</description>
 
   <dependencies>
@@ -23,6 +24,12 @@
     <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>holdfast-policy-model</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-policy</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

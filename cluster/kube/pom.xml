@@ -6,9 +6,10 @@
     <groupId>dev.holdfast</groupId>
     <artifactId>holdfast</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>holdfast-kube</artifactId>
-  <name>Holdfast :: kube</name>
+  <name>Holdfast :: cluster/kube</name>
   <description>Kubeconfigs, and the one way to evict, patch, list and check permissions.</description>
 
   <dependencies>

@@ -6,9 +6,10 @@
     <groupId>dev.holdfast</groupId>
     <artifactId>holdfast</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>holdfast-presets</artifactId>
-  <name>Holdfast :: presets</name>
+  <name>Holdfast :: databases/presets</name>
   <description>What Holdfast knows about the software of databases: their pods, their usual policies and their health. No I/O but for reading presets, no clock, no threads.</description>
 
   <dependencies>
@@ -19,6 +20,12 @@
     <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>holdfast-policy-model</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-policy</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

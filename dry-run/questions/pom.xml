@@ -6,9 +6,10 @@
     <groupId>dev.holdfast</groupId>
     <artifactId>holdfast</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>holdfast-dry-run</artifactId>
-  <name>Holdfast :: dry-run</name>
+  <name>Holdfast :: dry-run/questions</name>
   <description>The questions that people ask, and their answers as records, JSON trees and text. No I/O, no clock, no threads.</description>
 
   <dependencies>
@@ -19,6 +20,12 @@
     <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>holdfast-policy-model</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-policy</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -6,9 +6,10 @@
     <groupId>dev.holdfast</groupId>
     <artifactId>holdfast</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>holdfast-web</artifactId>
-  <name>Holdfast :: web</name>
+  <name>Holdfast :: dry-run/web</name>
   <description>The page and the dry-run API: who may ask, and what they are shown.</description>
 
   <dependencies>
@@ -61,11 +62,11 @@
       </resource>
       <resource>
         <!-- The runbooks that the page serves. -->
-        <directory>${project.basedir}/../docs/alerts</directory>
+        <directory>${project.basedir}/../../docs/alerts</directory>
         <targetPath>dev/holdfast/web/page/alerts</targetPath>
       </resource>
       <resource>
-        <directory>${project.basedir}/../docs/codes</directory>
+        <directory>${project.basedir}/../../docs/codes</directory>
         <targetPath>dev/holdfast/web/page/codes</targetPath>
       </resource>
     </resources>

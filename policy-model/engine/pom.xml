@@ -6,16 +6,22 @@
     <groupId>dev.holdfast</groupId>
     <artifactId>holdfast</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>holdfast-policy-model</artifactId>
-  <name>Holdfast :: policy-model</name>
-  <description>The policy, the immutable view of a cluster, the rules and the survival arithmetic. No I/O, no clock, no threads.</description>
+  <name>Holdfast :: policy-model/engine</name>
+  <description>The engine: the immutable view of a cluster, the rules and the survival arithmetic. No I/O, no clock, no threads.</description>
 
   <dependencies>
-    <!-- Patterns of policies in linear time, whatever they are. -->
     <dependency>
-      <groupId>com.google.re2j</groupId>
-      <artifactId>re2j</artifactId>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-policy</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-policy</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <!-- Tests read policies as people write them. -->
     <dependency>
@@ -45,10 +51,6 @@
               <forceCreation>true</forceCreation>
               <includes>
                 <include>dev/holdfast/testkit/**</include>
-                <include>dev/holdfast/policy/document/Documents*.class</include>
-                <include>dev/holdfast/policy/document/Docs*.class</include>
-                <include>dev/holdfast/policy/document/Committed.class</include>
-                <include>dev/holdfast/policy/document/ShapeSchema.class</include>
               </includes>
             </configuration>
           </execution>

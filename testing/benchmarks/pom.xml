@@ -6,9 +6,10 @@
     <groupId>dev.holdfast</groupId>
     <artifactId>holdfast</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>holdfast-benchmarks</artifactId>
-  <name>Holdfast :: benchmarks</name>
+  <name>Holdfast :: testing/benchmarks</name>
   <description>JMH and end-to-end measurements; compiled with everything else, run only by the scripts in this folder.</description>
 
   <dependencies>

@@ -6,9 +6,10 @@
     <groupId>dev.holdfast</groupId>
     <artifactId>holdfast</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>holdfast-e2e</artifactId>
-  <name>Holdfast :: e2e</name>
+  <name>Holdfast :: testing/e2e</name>
   <description>Tests of the whole program: on a real control plane, and as it is packaged.</description>
 
   <dependencies>

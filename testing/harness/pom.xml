@@ -6,9 +6,10 @@
     <groupId>dev.holdfast</groupId>
     <artifactId>holdfast</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>holdfast-test-harness</artifactId>
-  <name>Holdfast :: test-harness</name>
+  <name>Holdfast :: testing/harness</name>
   <description>A real Kubernetes control plane with simulated or real nodes, for JUnit tests.</description>
 
   <dependencies>

@@ -1,4 +1,4 @@
-package dev.holdfast.app.service;
+package dev.holdfast.extender;
 
 import dev.holdfast.serving.Endpoint;
 import java.time.Duration;

@@ -1,15 +1,11 @@
-package dev.holdfast.app.service;
+package dev.holdfast.extender;
 
-import dev.holdfast.extender.Extender;
-import dev.holdfast.extender.ExtenderAnswer;
-import dev.holdfast.extender.ExtenderOutcome;
 import dev.holdfast.placement.WorkLimit;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.Endpoint.Runs;
 import dev.holdfast.serving.Reply;
 import dev.holdfast.serving.WarmUp;
-import dev.holdfast.view.ClusterView;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
@@ -19,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -27,12 +24,18 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * The extender's verbs as endpoints, counted and logged. Filter and prioritize are tried on the
- * event loop with {@link WorkLimit#QUICK}. A call that needs more starts again on a virtual thread.
+ * The routes that kube-scheduler calls: {@code /extender/filter}, {@code /extender/prioritize} and
+ * {@code /extender/preempt}. Each passes the request to {@link Extender}, and counts and logs the
+ * answer.
+ *
+ * <p>Filter and prioritize are tried on the event loop with {@link WorkLimit#QUICK}. A call that
+ * needs more starts again on a virtual thread.
  */
-final class ExtenderEndpoints {
+public final class ExtenderEndpoints {
     private static final Logger LOG = LoggerFactory.getLogger(ExtenderEndpoints.class);
-    static final String SERVICE = "extender";
+
+    /** The name of these routes in metrics and logs. */
+    public static final String SERVICE = "extender";
 
     private static final String FILTER = "/extender/filter";
     private static final String PRIORITIZE = "/extender/prioritize";
@@ -57,22 +60,27 @@ final class ExtenderEndpoints {
      * Returns the three routes.
      *
      * @param answered is handed each answer; must not wait
+     * @param refusedPreemptions is handed each answer of preempt that leaves no node
+     * @param crowded tells whether bindings queue up. Filter then waits a moment, to slow
+     *     kube-scheduler down
      */
-    static List<Endpoint> of(
+    public static List<Endpoint> of(
             Extender extender,
             Consumer<ExtenderAnswer> answered,
             Consumer<ExtenderAnswer> refusedPreemptions,
-            Backpressure pressure,
+            BooleanSupplier crowded,
             MeterRegistry registry) {
         ExtenderEndpoints endpoints = new ExtenderEndpoints(answered, registry);
         return List.of(
-                pressure.before(
-                        endpoints
-                                .onVirtualThread(
-                                        FILTER,
-                                        extender::filter,
-                                        Optional.of(Extender::filterTooLong))
-                                .withQuickAttempt(endpoints.quickly(FILTER, extender::filter))),
+                new Backpressure(crowded)
+                        .before(
+                                endpoints
+                                        .onVirtualThread(
+                                                FILTER,
+                                                extender::filter,
+                                                Optional.of(Extender::filterTooLong))
+                                        .withQuickAttempt(
+                                                endpoints.quickly(FILTER, extender::filter))),
                 endpoints
                         .onVirtualThread(PRIORITIZE, extender::prioritize, Optional.empty())
                         .withQuickAttempt(endpoints.quickly(PRIORITIZE, extender::prioritize)),
@@ -89,16 +97,16 @@ final class ExtenderEndpoints {
     }
 
     /**
-     * The verbs without counting and logging, for the requests that the process makes to itself.
+     * Returns filter and prioritize without counting and logging, for the requests that the process
+     * makes to itself before it is ready.
      */
-    static List<WarmUp.Rehearsal> rehearsals(Extender extender, ClusterView view) {
-        List<byte[]> bodies = WarmUpBodies.calls(view);
+    public static List<WarmUp.Rehearsal> rehearsals(Extender extender, List<byte[]> bodies) {
         return List.of(
                 rehearsal(FILTER, extender::filter, bodies),
                 rehearsal(PRIORITIZE, extender::prioritize, bodies));
     }
 
-    /** Nearly every call is answered so, on the event loop. */
+    /** Tries a verb on the event loop, where nearly every call is answered. */
     private Function<byte[], Optional<Reply>> quickly(String path, Verb verb) {
         return body -> verb.answer(body, WorkLimit.QUICK).map(answer -> observe(path, answer));
     }

@@ -1,4 +1,4 @@
-package dev.holdfast.app.service;
+package dev.holdfast.extender;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,26 +1,10 @@
-package dev.holdfast.app.service;
+package dev.holdfast.admission;
 
-import dev.holdfast.admission.FirstPodWebhook;
-import dev.holdfast.admission.GateWebhook;
-import dev.holdfast.admission.LocalityWebhook;
-import dev.holdfast.admission.PodWebhook;
-import dev.holdfast.admission.PolicyWebhook;
-import dev.holdfast.admission.ProbeWebhook;
-import dev.holdfast.admission.WebhookAnswer;
-import dev.holdfast.app.config.AdmissionConfig;
-import dev.holdfast.cluster.object.ObjectReader;
-import dev.holdfast.cluster.object.ObservedObject;
-import dev.holdfast.cluster.storage.StorageReader;
-import dev.holdfast.presets.Presets;
-import dev.holdfast.presets.generate.NewPods;
 import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.Endpoint.Runs;
 import dev.holdfast.serving.Reply;
 import dev.holdfast.serving.Request;
 import dev.holdfast.serving.WarmUp;
-import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.PodState;
-import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.ViewState;
 import io.vertx.core.Future;
 import java.time.InstantSource;
@@ -37,9 +21,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** The API server's webhooks as endpoints under {@code /admission/}, logged. */
-final class AdmissionEndpoints {
-    static final String SERVICE = "admission";
+/**
+ * The routes that the API server calls, one under {@code /admission/} for each webhook. Each passes
+ * the AdmissionReview to its webhook, and logs the answer. {@code /admission/pods} is the webhook
+ * for new members, {@link PodWebhook}.
+ */
+public final class AdmissionEndpoints {
+    /** The name of these routes in metrics and logs. */
+    public static final String SERVICE = "admission";
 
     /**
      * Webhooks are called less often than the extender, and the first call is the slowest by far.
@@ -47,10 +36,6 @@ final class AdmissionEndpoints {
     private static final int SHARE = 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(AdmissionEndpoints.class);
-    private static final ObjectReader READER = new ObjectReader(new StorageReader(List.of()));
-
-    private static final ObjectReader WITH_SOFTWARE =
-            new ObjectReader(new StorageReader(List.of()), true);
 
     private final Set<String> mistakes = ConcurrentHashMap.newKeySet();
 
@@ -60,102 +45,21 @@ final class AdmissionEndpoints {
         this.logs = logs;
     }
 
+    /** Returns a route for each webhook. */
+    public static List<Endpoint> of(WebhookInputs inputs) {
+        return new AdmissionEndpoints(true).all(inputs);
+    }
+
     /**
-     * The webhooks.
+     * Returns webhooks without logging, for the requests that the process makes to itself before it
+     * is ready.
      *
-     * @param scheduler which one members get
-     * @param guarding bindings and evictions are not guarded without it
+     * @param bodies the requests, by the name of their webhook. They must write nothing
      */
-    static List<Endpoint> of(
-            Supplier<ViewState> views,
-            Supplier<Schedulers> scheduler,
-            Optional<GuardService> guarding) {
-        return new AdmissionEndpoints(true).all(views, scheduler, guarding);
-    }
-
-    /** The webhooks for members and for other pods, as the default installation has them. */
-    static List<Endpoint> podsOnly(Supplier<ViewState> views) {
-        return of(
-                        views,
-                        () ->
-                                Schedulers.of(AdmissionConfig.SCHEDULER_NAME)
-                                        .in(Schedulers.State.LEADING),
-                        Optional.empty())
-                .stream()
-                .filter(endpoint -> Set.of("pods", "locality").contains(endpoint.name()))
-                .toList();
-    }
-
-    private Endpoint pods(Supplier<ViewState> views, Supplier<Schedulers> scheduler) {
-        PodWebhook pods = new PodWebhook(views, AdmissionEndpoints::pod, scheduler);
-        return endpoint("pods", Runs.ON_EVENT_LOOP, pods::review);
-    }
-
-    private List<Endpoint> all(
-            Supplier<ViewState> views,
-            Supplier<Schedulers> scheduler,
-            Optional<GuardService> guarding) {
-
-        List<Endpoint> all = new ArrayList<>();
-        all.add(pods(views, scheduler));
-        NewPods newPods = new NewPods(Presets.builtIn());
-        FirstPodWebhook firstPods =
-                new FirstPodWebhook(
-                        views,
-                        tree -> pod(WITH_SOFTWARE, tree),
-                        scheduler,
-                        guarding.map(GuardService::owners),
-                        newPods::mayGetPolicy,
-                        newPods::peers,
-                        InstantSource.system());
-        all.add(endpoint("first-pods", Runs.ON_VIRTUAL_THREAD, firstPods::review));
-        all.add(endpoint("restored-pods", Runs.ON_EVENT_LOOP, firstPods::reviewRestored));
-        LocalityWebhook locality =
-                guarding.map(GuardService::locality)
-                        .orElseGet(() ->
-                                new LocalityWebhook(
-                                        views,
-                                        AdmissionEndpoints::pod,
-                                        scheduler,
-                                        Set.of(),
-                                        (_, _) -> Optional.empty()));
-        all.add(endpoint("locality", Runs.ON_VIRTUAL_THREAD, locality::review));
-        all.add(endpoint("locality-required", Runs.ON_VIRTUAL_THREAD, locality::reviewRequired));
-        all.add(
-                endpoint(
-                        "ungated-pods",
-                        Runs.ON_EVENT_LOOP,
-                        new GateWebhook(views, AdmissionEndpoints::pod, InstantSource.system())
-                                ::review));
-        all.add(endpoint("probe", Runs.ON_EVENT_LOOP, ProbeWebhook::review));
-        // The checks try placements, which may take long.
-        PolicyWebhook policies =
-                guarding.map(guard -> new PolicyWebhook(views, guard::selectsNothing))
-                        .orElseGet(() -> new PolicyWebhook(views));
-        all.add(endpoint("policies", Runs.ON_VIRTUAL_THREAD, policies::review));
-        guarding.ifPresent(
-                guard -> guard.hooks().forEach((name, hook) -> all.add(waiting(name, hook))));
-        return all;
-    }
-
-    /**
-     * Those that are asked about new pods, policies and evictions, for the requests that the
-     * process makes to itself. These write nothing: evictions are dry runs.
-     */
-    static List<WarmUp.Rehearsal> rehearsals(
-            ClusterView view,
-            Supplier<ViewState> views,
-            Supplier<Schedulers> scheduler,
-            Optional<GuardService> guarding) {
-        Map<String, List<byte[]>> bodies =
-                Map.of(
-                        "pods", WarmUpBodies.pods(view),
-                        "first-pods", WarmUpBodies.firstPods(),
-                        "locality", WarmUpBodies.pods(view),
-                        "policies", WarmUpBodies.policies(view),
-                        "evictions", WarmUpBodies.evictions(view));
+    public static List<WarmUp.Rehearsal> rehearsals(
+            WebhookInputs inputs, Map<String, List<byte[]>> bodies) {
         return new AdmissionEndpoints(false)
-                .all(views, scheduler, guarding).stream()
+                .all(inputs).stream()
                         .filter(endpoint -> bodies.containsKey(endpoint.name()))
                         .map(endpoint ->
                                 new WarmUp.Rehearsal(
@@ -165,16 +69,90 @@ final class AdmissionEndpoints {
                         .toList();
     }
 
-    /** A Pod from its plain tree. */
-    static PodState pod(Map<?, ?> tree) {
-        return pod(READER, tree);
+    private List<Endpoint> all(WebhookInputs inputs) {
+        Supplier<ViewState> views = inputs.views();
+        Optional<WebhookInputs.Guarded> guarded = inputs.guarded();
+        PodWebhook pods = new PodWebhook(views, inputs.reader(), inputs.schedulers());
+        FirstPodWebhook firstPods =
+                new FirstPodWebhook(
+                        views,
+                        inputs.readerWithSoftware(),
+                        inputs.schedulers(),
+                        guarded.map(WebhookInputs.Guarded::owners),
+                        inputs.mayGetPolicy(),
+                        inputs.peers(),
+                        InstantSource.system());
+        LocalityWebhook locality =
+                guarded.map(WebhookInputs.Guarded::locality)
+                        .orElseGet(() ->
+                                new LocalityWebhook(
+                                        views,
+                                        inputs.reader(),
+                                        inputs.schedulers(),
+                                        Set.of(),
+                                        (_, _) -> Optional.empty()));
+        GateWebhook gates = new GateWebhook(views, inputs.reader(), InstantSource.system());
+        PolicyWebhook policies =
+                guarded.map(guard -> new PolicyWebhook(views, guard.selectsNothing()))
+                        .orElseGet(() -> new PolicyWebhook(views));
+
+        List<Endpoint> all = new ArrayList<>();
+        all.add(endpoint("pods", Runs.ON_EVENT_LOOP, pods::review));
+        all.add(endpoint("first-pods", Runs.ON_VIRTUAL_THREAD, firstPods::review));
+        all.add(endpoint("restored-pods", Runs.ON_EVENT_LOOP, firstPods::reviewRestored));
+        all.add(endpoint("locality", Runs.ON_VIRTUAL_THREAD, locality::review));
+        all.add(endpoint("locality-required", Runs.ON_VIRTUAL_THREAD, locality::reviewRequired));
+        all.add(endpoint("ungated-pods", Runs.ON_EVENT_LOOP, gates::review));
+        all.add(endpoint("probe", Runs.ON_EVENT_LOOP, ProbeWebhook::review));
+        // The checks try placements, which may take long.
+        all.add(endpoint("policies", Runs.ON_VIRTUAL_THREAD, policies::review));
+        guarded.ifPresent(guard -> all.addAll(guarded(guard)));
+        return all;
     }
 
-    private static PodState pod(ObjectReader reader, Map<?, ?> tree) {
-        if (reader.read(tree).orElse(null) instanceof ObservedObject.OfPod(PodState pod)) {
-            return pod;
-        }
-        throw new IllegalArgumentException("it is no Pod of v1");
+    private List<Endpoint> guarded(WebhookInputs.Guarded guarded) {
+        GuardWebhooks guard = guarded.guard();
+        WorkloadWebhooks workloads = guarded.workloads();
+        List<Endpoint> all = new ArrayList<>();
+        all.add(waiting("bindings", request -> binding(guarded, request.body())));
+        all.add(waiting("claims", request -> guard.claim(request.body())));
+        all.add(waiting("volumes", request -> guard.volume(request.body())));
+        all.add(
+                waiting(
+                        "evictions",
+                        request -> guard.eviction(request.body(), request.patience())));
+        all.add(
+                waiting(
+                        "restarts",
+                        request -> workloads.restart(request.body(), request.patience())));
+        all.add(waiting("scales", request -> workloads.scale(request.body())));
+        all.add(waiting("statefulsets", request -> workloads.statefulSet(request.body())));
+        all.add(waiting("parking", request -> workloads.parking(request.body())));
+        guarded.room()
+                .ifPresent(room -> {
+                    all.add(waiting("room", request -> room.ours(request.body())));
+                    all.add(waiting("room-cleared", request -> room.others(request.body())));
+                    all.add(
+                            waiting(
+                                    "room-victims",
+                                    request -> RoomWebhooks.victim(request.body())));
+                    all.add(
+                            waiting(
+                                    "room-pending",
+                                    request -> RoomWebhooks.pendingVictim(request.body())));
+                });
+        return all;
+    }
+
+    /**
+     * Checks the node's room before the guard decides, so that a refused binding leaves no entry in
+     * a ledger.
+     */
+    private static CompletableFuture<WebhookAnswer> binding(
+            WebhookInputs.Guarded guarded, byte[] body) {
+        return guarded.room()
+                .map(room -> room.ours(body, () -> guarded.guard().binding(body)))
+                .orElseGet(() -> guarded.guard().binding(body));
     }
 
     private Endpoint endpoint(String name, Runs runs, Function<byte[], WebhookAnswer> function) {

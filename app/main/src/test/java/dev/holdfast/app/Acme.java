@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * the documentation shows for it.
  */
 public final class Acme {
-    private static final Path DOCUMENTATION = Path.of("../docs/reference/storage-profiles.md");
+    private static final Path DOCUMENTATION = Path.of("../../docs/reference/storage-profiles.md");
 
     /** Its CustomResourceDefinition. */
     public static final String DEFINITION =

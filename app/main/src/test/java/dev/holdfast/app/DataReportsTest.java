@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reports in files: the examples for their authors, lint, dumps, and the time of a dump. */
 final class DataReportsTest {
-    private static final Path EXAMPLES = Path.of("../manifests/examples/reports");
+    private static final Path EXAMPLES = Path.of("../../manifests/examples/reports");
     private static final String UID = "0b7c6f1e-0000-4000-8000-00000000000";
 
     @TempDir private Path folder;
@@ -65,7 +65,7 @@ final class DataReportsTest {
 
     @Test
     void thePageForAuthorsShowsTheFilesAsTheyAre() throws IOException {
-        String page = Files.readString(Path.of("../docs/how-to/write-a-report.md"));
+        String page = Files.readString(Path.of("../../docs/how-to/write-a-report.md"));
         for (String name : List.of("postgres.yaml", "kafka.yaml", "cassandra.yaml", "galera.sh")) {
             assertThat(page).contains(example(name));
         }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Links between the documents lead to files and headings that exist. */
 final class DocumentLinksTest {
-    private static final Path ROOT = Path.of("..");
+    private static final Path ROOT = Path.of("../..");
     private static final Pattern BLOCK = Pattern.compile("(?s)```.*?```");
     private static final Pattern CODE = Pattern.compile("`[^`\n]*`");
     private static final Pattern LOCAL_LINK = Pattern.compile("]\\(([^):\\s]+)\\)");
@@ -39,7 +39,7 @@ final class DocumentLinksTest {
 
     /** The pages at the top, the READMEs of the modules, and all below docs and manifests. */
     private static List<Path> pages() throws IOException {
-        try (Stream<Path> top = Files.walk(ROOT, 2);
+        try (Stream<Path> top = Files.walk(ROOT, 3);
                 Stream<Path> docs = Files.walk(ROOT.resolve("docs"));
                 Stream<Path> manifests = Files.walk(ROOT.resolve("manifests"))) {
             return Stream.concat(top, Stream.concat(docs, manifests))

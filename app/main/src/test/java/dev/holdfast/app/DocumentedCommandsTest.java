@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Commands in the documents print what the documents show, up to a line {@code ...}. */
 final class DocumentedCommandsTest {
-    private static final Path ROOT = Path.of("..");
+    private static final Path ROOT = Path.of("../..");
     private static final Pattern SHOWN =
             Pattern.compile("```console\n\\$ \\./holdfast ([^\n]+)\n(.*?)```", Pattern.DOTALL);
 
@@ -46,7 +46,7 @@ final class DocumentedCommandsTest {
     @ParameterizedTest
     @MethodSource("shown")
     void commandPrintsWhatThePageShows(Shown shown) {
-        Run run = Run.of(shown.command().replace("manifests/", "../manifests/").split(" ", -1));
+        Run run = Run.of(shown.command().replace("manifests/", "../../manifests/").split(" ", -1));
 
         String output = shown.output();
         if (output.endsWith("\n...\n")) {

@@ -93,8 +93,8 @@ final class GoldenAnswersTest {
     }
 
     private static String withFiles(String command) {
-        return command.replace("DEMO", "../manifests/examples/demo/cluster")
-                .replace("STORE", "../manifests/examples/store.yaml")
+        return command.replace("DEMO", "../../manifests/examples/demo/cluster")
+                .replace("STORE", "../../manifests/examples/store.yaml")
                 .replace("UNKNOWN_COPIES", "src/test/resources/clusters/unknown-copies");
     }
 }

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /** The examples with which the help of each command ends. */
 public final class HelpExamples {
-    static final String CLUSTER = "../manifests/examples/demo/cluster";
+    static final String CLUSTER = "../../manifests/examples/demo/cluster";
 
     /** These need a running cluster or server, or go on until they are ended. */
     static final Pattern LIVE =
@@ -41,7 +41,7 @@ public final class HelpExamples {
     public static String[] words(String call) {
         return call.replace("cluster.yaml", CLUSTER)
                 .replace("policy.yaml", CLUSTER + "/postgres.yaml")
-                .replace("store.yaml", "../manifests/examples/store.yaml")
+                .replace("store.yaml", "../../manifests/examples/store.yaml")
                 .split(" ", -1);
     }
 }

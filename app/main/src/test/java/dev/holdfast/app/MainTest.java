@@ -116,7 +116,7 @@ final class MainTest {
         Run run = Run.of("crd", "--reports");
 
         assertThat(run.out()).contains("kind: DataReport\n");
-        assertThat(Files.readString(Path.of("../manifests/crd/datareports.holdfast.dev.yaml")))
+        assertThat(Files.readString(Path.of("../../manifests/crd/datareports.holdfast.dev.yaml")))
                 .endsWith(run.out());
     }
 
@@ -127,7 +127,7 @@ final class MainTest {
         assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
         String committed =
                 Files.readString(
-                        Path.of("../manifests/crd/dataplacementpolicies.holdfast.dev.yaml"));
+                        Path.of("../../manifests/crd/dataplacementpolicies.holdfast.dev.yaml"));
         assertThat(committed)
                 .isEqualTo(committed.lines().findFirst().orElseThrow() + "\n" + run.out());
     }

@@ -12,13 +12,13 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 /** What {@code kubectl apply -k manifests/install} applies. */
 public final class Manifests {
     /** For {@code kubectl apply -k}. */
-    public static final String INSTALL = "../manifests/install";
+    public static final String INSTALL = "../../manifests/install";
 
     /** Whom both containers of the installation's pods are to the API server. */
     public static final String ACCOUNT = "system:serviceaccount:holdfast:holdfast";
 
     /** For Helm. */
-    public static final String CHART = "../manifests/chart";
+    public static final String CHART = "../../manifests/chart";
 
     private static final Path RENDERED = Path.of(INSTALL, "holdfast.yaml");
     private static final YAMLMapper YAML = new YAMLMapper();

@@ -82,7 +82,7 @@ final class ManifestsTest {
     void theChartHasTheVersionOfTheBuild() throws IOException {
         JsonNode chart = YAML.readTree(Path.of(Manifests.CHART, "Chart.yaml"));
 
-        assertThat(Files.readString(Path.of("../pom.xml")).replace("-SNAPSHOT", ""))
+        assertThat(Files.readString(Path.of("../../pom.xml")).replace("-SNAPSHOT", ""))
                 .contains("<revision>" + chart.path("version").asString() + "<")
                 .contains("<revision>" + chart.path("appVersion").asString() + "<");
     }
@@ -93,7 +93,7 @@ final class ManifestsTest {
             String name = kind + ".holdfast.dev.yaml";
             assertThat(Path.of(Manifests.CHART, "files", name))
                     .as("after a change of a definition run manifests/render")
-                    .hasSameTextualContentAs(Path.of("../manifests/crd", name));
+                    .hasSameTextualContentAs(Path.of("../../manifests/crd", name));
         }
     }
 
@@ -101,7 +101,7 @@ final class ManifestsTest {
     void theReporterMayReadTheResourcesOfEveryPresetThatItAsks() throws IOException {
         String rules = Files.readString(Path.of(Manifests.CHART, "templates/reporters.yaml"));
         Pattern resource = Pattern.compile("group: ([\\w.-]+),?\\s+kind: \\w+,?\\s+plural: (\\w+)");
-        Path presets = Path.of("../presets/src/main/resources/dev/holdfast/presets");
+        Path presets = Path.of("../../databases/presets/src/main/resources/dev/holdfast/presets");
         try (Stream<Path> files = Files.list(presets)) {
             for (Path file : files.filter(each -> each.toString().endsWith(".yaml")).toList()) {
                 // The reporter reads no pools.
@@ -127,7 +127,7 @@ final class ManifestsTest {
                         .results()
                         .map(each -> each.group(1) == null ? each.group(2) : each.group(1))
                         .collect(Collectors.toSet());
-        try (Stream<Path> pages = Files.list(Path.of("../docs/alerts"))) {
+        try (Stream<Path> pages = Files.list(Path.of("../../docs/alerts"))) {
             assertThat(pages.map(page -> page.getFileName().toString().replace(".md", "")))
                     .contains("README")
                     .filteredOn(page -> !page.equals("README"))

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 
 /** The reference of metrics against the source: no running instance has every metric. */
 final class MetricsPageTest {
-    private static final Path ROOT = Path.of("..");
+    private static final Path ROOT = Path.of("../..");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(holdfast_\\w+)` \\| (\\w+) \\|");
 
     /** The type of a meter, and the expression of its name. */
@@ -150,12 +150,10 @@ final class MetricsPageTest {
 
     private static String productSource() {
         StringBuilder source = new StringBuilder();
-        try (Stream<Path> modules = Files.list(ROOT)) {
+        try (Stream<Path> modules = Files.walk(ROOT, 2)) {
             for (Path module : modules.toList()) {
                 Path main = module.resolve("src/main/java");
-                if (Files.isDirectory(main)
-                        && !module.endsWith("benchmarks")
-                        && !module.endsWith("test-harness")) {
+                if (Files.isDirectory(main) && !module.startsWith(ROOT.resolve("testing"))) {
                     append(main, source);
                 }
             }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What newcomers do wrong: the first line of the answer says what, where and what to do. */
 final class MistakesTest {
-    private static final String DEMO = "../manifests/examples/demo/cluster";
+    private static final String DEMO = "../../manifests/examples/demo/cluster";
     private static final String POLICY =
             """
             apiVersion: holdfast.dev/v1alpha1
@@ -155,8 +155,8 @@ final class MistakesTest {
                 Run.of(
                         "lint",
                         "--policy",
-                        "../manifests/examples/store.yaml",
-                        "../manifests/examples/demo/cluster");
+                        "../../manifests/examples/store.yaml",
+                        "../../manifests/examples/demo/cluster");
 
         assertThat(run.out()).contains("warning: db/store HF7011");
         assertThat(run.exitCode()).isZero();
@@ -190,7 +190,7 @@ final class MistakesTest {
     @Test
     void ofAFolderOfManifestsAreNotSkipped() throws IOException {
         Path manifests = Files.createDirectories(folder.resolve("manifests"));
-        Files.copy(Path.of("../manifests/examples/store.yaml"), manifests.resolve("store.yaml"));
+        Files.copy(Path.of("../../manifests/examples/store.yaml"), manifests.resolve("store.yaml"));
         Files.writeString(manifests.resolve("typo.yaml"), "knd: StatefulSet\n");
 
         Run run = run("plan -f ./manifests --state DEMO");

@@ -24,8 +24,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /**
- * Which module may depend on which. What {@link Module} does not list is denied: a new module, a
- * new package of {@code policy-model} and a new dependency between modules all need a line there.
+ * Which module and which folder may depend on which. What {@link Module} does not list is denied: a
+ * new module, a new package of {@code policy-model} and a new dependency between modules all need a
+ * line there.
  */
 @Tag("slow")
 final class ModuleDirectionsTest {
@@ -37,15 +38,28 @@ final class ModuleDirectionsTest {
                     .withImportOption(location -> !location.contains("-tests.jar"))
                     .importPackages("dev.holdfast");
 
-    private static final Module POLICY_MODEL =
+    /** The top folders, from the ground up. A module uses only its own folder and earlier rows. */
+    private static final List<List<String>> FOLDERS =
+            List.of(
+                    List.of("policy-model", "certs", "serving"),
+                    List.of("scheduler-extender", "admission-webhook", "databases"),
+                    List.of("dry-run", "cluster"),
+                    List.of("app"),
+                    List.of("testing"));
+
+    private static final Module POLICY =
             new Module(
-                    "policy-model",
+                    "policy-model/policy",
                     List.of(
                             "dev.holdfast.policy",
                             "dev.holdfast.policy.document",
+                            "dev.holdfast.report"));
+    private static final Module ENGINE =
+            new Module(
+                    "policy-model/engine",
+                    List.of(
                             "dev.holdfast.policy.check",
                             "dev.holdfast.reason",
-                            "dev.holdfast.report",
                             "dev.holdfast.view",
                             "dev.holdfast.quorum",
                             "dev.holdfast.replica",
@@ -59,60 +73,69 @@ final class ModuleDirectionsTest {
                             "dev.holdfast.move",
                             "dev.holdfast.move.check",
                             "dev.holdfast.fit",
-                            "dev.holdfast.whatif"));
+                            "dev.holdfast.whatif"),
+                    POLICY);
+    private static final Module SERVING = new Module("serving", List.of("dev.holdfast.serving.."));
     private static final Module CERTS = new Module("certs", List.of("dev.holdfast.certs.."));
     private static final Module KUBE =
             new Module(
-                    "kube",
+                    "cluster/kube",
                     List.of("dev.holdfast.kube..", "dev.holdfast.exit"),
                     CERTS,
-                    POLICY_MODEL);
+                    ENGINE);
     private static final Module CLUSTER_VIEW =
-            new Module(
-                    "cluster-view", List.of("dev.holdfast.cluster.."), CERTS, KUBE, POLICY_MODEL);
+            new Module("cluster/view", List.of("dev.holdfast.cluster.."), CERTS, KUBE, ENGINE);
 
     private static final Module GUARD =
-            new Module("guard", List.of("dev.holdfast.guard.."), POLICY_MODEL);
+            new Module("admission-webhook/guard", List.of("dev.holdfast.guard.."), ENGINE);
     private static final Module PRESETS =
-            new Module("presets", List.of("dev.holdfast.presets.."), POLICY_MODEL);
+            new Module("databases/presets", List.of("dev.holdfast.presets.."), ENGINE);
     private static final Module DRY_RUN =
-            new Module("dry-run", List.of("dev.holdfast.dryrun.."), PRESETS, POLICY_MODEL);
+            new Module("dry-run/questions", List.of("dev.holdfast.dryrun.."), PRESETS, ENGINE);
     private static final Module CONTROLLER =
             new Module(
-                    "controller",
+                    "cluster/controller",
                     List.of("dev.holdfast.controller.."),
                     CERTS,
                     KUBE,
                     CLUSTER_VIEW,
                     PRESETS,
                     GUARD,
-                    POLICY_MODEL);
+                    ENGINE);
     private static final Module ADMISSION_WEBHOOK =
             new Module(
-                    "admission-webhook", List.of("dev.holdfast.admission.."), GUARD, POLICY_MODEL);
+                    "admission-webhook/webhooks",
+                    List.of("dev.holdfast.admission.."),
+                    GUARD,
+                    SERVING,
+                    ENGINE);
     private static final Module SCHEDULER_EXTENDER =
-            new Module("scheduler-extender", List.of("dev.holdfast.extender.."), POLICY_MODEL);
+            new Module("scheduler-extender", List.of("dev.holdfast.extender.."), SERVING, ENGINE);
     private static final Module REPORTERS =
-            new Module("reporters", List.of("dev.holdfast.reporters.."), CERTS, POLICY_MODEL);
+            new Module("databases/reporters", List.of("dev.holdfast.reporters.."), CERTS, ENGINE);
     private static final Module OPERATIONS =
             new Module(
-                    "operations",
+                    "app/operations",
                     List.of("dev.holdfast.operations.."),
                     DRY_RUN,
                     PRESETS,
                     REPORTERS,
                     CLUSTER_VIEW,
                     KUBE,
-                    POLICY_MODEL);
-    private static final Module SERVING = new Module("serving", List.of("dev.holdfast.serving.."));
+                    ENGINE);
     private static final Module WEB =
             new Module(
-                    "web", List.of("dev.holdfast.web.."), DRY_RUN, PRESETS, SERVING, POLICY_MODEL);
+                    "dry-run/web",
+                    List.of("dev.holdfast.web.."),
+                    DRY_RUN,
+                    PRESETS,
+                    SERVING,
+                    ENGINE);
     private static final Module APP =
             new Module(
-                    "app",
+                    "app/main",
                     List.of("dev.holdfast.app.."),
-                    POLICY_MODEL,
+                    ENGINE,
                     KUBE,
                     OPERATIONS,
                     CLUSTER_VIEW,
@@ -127,15 +150,15 @@ final class ModuleDirectionsTest {
                     SERVING,
                     WEB);
     private static final Module TEST_HARNESS =
-            new Module("test-harness", List.of("dev.holdfast.harness.."));
-    private static final Module E2E = new Module("e2e", List.of());
+            new Module("testing/harness", List.of("dev.holdfast.harness.."));
+    private static final Module E2E = new Module("testing/e2e", List.of());
     private static final Module PACKAGING =
-            new Module("packaging", List.of("dev.holdfast.packaging.."));
+            new Module("app/packaging", List.of("dev.holdfast.packaging.."));
     private static final Module BENCHMARKS =
             new Module(
-                    "benchmarks",
+                    "testing/benchmarks",
                     List.of("dev.holdfast.benchmarks.."),
-                    POLICY_MODEL,
+                    ENGINE,
                     KUBE,
                     CLUSTER_VIEW,
                     SCHEDULER_EXTENDER,
@@ -145,7 +168,8 @@ final class ModuleDirectionsTest {
 
     private static final List<Module> MODULES =
             List.of(
-                    POLICY_MODEL,
+                    POLICY,
+                    ENGINE,
                     KUBE,
                     OPERATIONS,
                     CLUSTER_VIEW,
@@ -165,7 +189,10 @@ final class ModuleDirectionsTest {
                     BENCHMARKS,
                     E2E);
 
-    /** A module may use its own packages and those of the modules that it names. */
+    /**
+     * A module may use its own packages and those of the modules that it names. The engine brings
+     * the records of policies with it.
+     */
     record Module(String directory, List<String> packages, Module... uses) {
         String[] ownPackages() {
             return packages.toArray(String[]::new);
@@ -173,8 +200,14 @@ final class ModuleDirectionsTest {
 
         String[] usablePackages() {
             return Stream.concat(Stream.of(this), Arrays.stream(uses))
+                    .flatMap(module ->
+                            module.equals(ENGINE) ? Stream.of(ENGINE, POLICY) : Stream.of(module))
                     .flatMap(module -> module.packages.stream())
                     .toArray(String[]::new);
+        }
+
+        String folder() {
+            return directory.split("/", -1)[0];
         }
 
         @Override
@@ -185,7 +218,7 @@ final class ModuleDirectionsTest {
 
     @Test
     void everyModuleAndEveryPackageIsListed() throws IOException {
-        String build = Files.readString(Path.of("..", "pom.xml"));
+        String build = Files.readString(Path.of("../..", "pom.xml"));
         assertThat(
                         Pattern.compile("<module>(.+)</module>")
                                 .matcher(build)
@@ -218,6 +251,25 @@ final class ModuleDirectionsTest {
                                                         .negate())))
                 .allowEmptyShould(true)
                 .check(OURS);
+    }
+
+    @ParameterizedTest
+    @FieldSource("MODULES")
+    void moduleUsesOnlyItsOwnFolderAndLowerOnes(Module module) {
+        List<String> lower =
+                FOLDERS.stream()
+                        .takeWhile(row -> !row.contains(module.folder()))
+                        .flatMap(List::stream)
+                        .toList();
+
+        assertThat(FOLDERS).anyMatch(row -> row.contains(module.folder()));
+        assertThat(
+                        Arrays.stream(module.uses())
+                                .map(Module::folder)
+                                .filter(folder -> !folder.equals(module.folder()))
+                                .toList())
+                .isSubsetOf(lower);
+        assertThat(Path.of("../..", module.folder(), "README.md")).exists();
     }
 
     @Test
@@ -256,7 +308,7 @@ final class ModuleDirectionsTest {
     void policyModelUsesTheJdkAndRe2Only() {
         classes()
                 .that()
-                .resideInAnyPackage(POLICY_MODEL.ownPackages())
+                .resideInAnyPackage(ENGINE.usablePackages())
                 .should()
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage(
@@ -274,7 +326,7 @@ final class ModuleDirectionsTest {
     void policyModelReadsNoClockAndStartsNoThread() {
         noClasses()
                 .that()
-                .resideInAnyPackage(POLICY_MODEL.ownPackages())
+                .resideInAnyPackage(ENGINE.usablePackages())
                 .should()
                 .callMethod(System.class, "currentTimeMillis")
                 .orShould()

@@ -19,7 +19,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 /** The fixtures of one release; the README beside their folders says what they are. */
 public record Release(Path folder) {
     public static List<Release> all() {
-        return list(Path.of("../app/src/test/resources/releases")).stream()
+        return list(Path.of("../../app/main/src/test/resources/releases")).stream()
                 .filter(Files::isDirectory)
                 .map(Release::new)
                 .toList();

@@ -23,7 +23,7 @@ final class ReviewVersionsTest {
     private static final JsonMapper JSON = new JsonMapper();
     private static final Path RELEASE = Path.of("src/test/resources/releases/5feac6b0");
     private static final JsonNode RELEASED = schemas(RELEASE.resolve("openapi.yaml"));
-    private static final JsonNode TODAY = schemas(Path.of("../docs/reference/openapi.yaml"));
+    private static final JsonNode TODAY = schemas(Path.of("../../docs/reference/openapi.yaml"));
     private static final String ANSWER = "PlacementReviewAnswer";
 
     private static JsonNode schemas(Path file) {

@@ -118,7 +118,7 @@ class StabilityIT {
         List<String> narrowed = new ArrayList<>();
         for (JsonNode old : Manifests.objects(release.text("recorded/crds.yaml"))) {
             String name = old.at("/metadata/name").asString();
-            Path file = Path.of("../manifests/crd", name + ".yaml");
+            Path file = Path.of("../../manifests/crd", name + ".yaml");
             JsonNode now = Manifests.objects(Files.readString(file)).getFirst();
             String schema = "/spec/versions/0/schema/openAPIV3Schema";
 
@@ -195,7 +195,8 @@ class StabilityIT {
 
     @Test
     void anOldOptionIsTakenWithAWarningThatNamesTheNewOne() {
-        Run run = Run.of("survive", "../manifests/examples/demo/cluster", "--rates", "rates.yaml");
+        Run run =
+                Run.of("survive", "../../manifests/examples/demo/cluster", "--rates", "rates.yaml");
 
         assertThat(run.exitCode()).isZero();
         assertThat(run.err()).contains("warning: --rates is deprecated", "--exposure");
@@ -208,7 +209,7 @@ class StabilityIT {
                 ConfigurationFile.read(
                         Files.writeString(
                                 folder.resolve("serve.yaml"),
-                                "{extender: {listen: {port: 0}}, probes: {port: 0}, warmUp: {requests: 0}, source: {state: ../manifests/examples/demo/cluster}}"));
+                                "{extender: {listen: {port: 0}}, probes: {port: 0}, warmUp: {requests: 0}, source: {state: ../../manifests/examples/demo/cluster}}"));
 
         try (Running one = Running.configured(configuration);
                 Running other = Running.configured(configuration)) {
@@ -220,7 +221,7 @@ class StabilityIT {
 
     @Test
     void theReferenceListsEveryOldName() throws IOException {
-        String page = Files.readString(Path.of("../docs/reference/stability.md"));
+        String page = Files.readString(Path.of("../../docs/reference/stability.md"));
 
         for (OldName name : OldName.values()) {
             assertThat(page).contains(name.old().replace('.', '_'));

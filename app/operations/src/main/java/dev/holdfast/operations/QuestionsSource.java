@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  * line implements it from its options, so that operations judge a cluster exactly as {@code
  * drain-check} does. Each call reads again, and writes warnings to {@code err}.
  */
-public interface ClusterReader {
+public interface QuestionsSource {
     /** Whether it is a running cluster, and not a dump. */
     boolean isLive();
 

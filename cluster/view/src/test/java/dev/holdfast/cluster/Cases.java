@@ -13,7 +13,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** The golden cases, and their clusters as plain trees. */
 final class Cases {
-    static final Path FOLDER = Path.of("../policy-model/src/test/resources/cases");
+    static final Path FOLDER = Path.of("../../policy-model/engine/src/test/resources/cases");
 
     private static final YAMLMapper YAML = new YAMLMapper();
 

@@ -72,7 +72,8 @@ class DumpTest {
         for (Path golden : Cases.all()) {
             objects.addAll(Cases.objects(golden));
         }
-        Path drivers = Path.of("../app/src/test/resources/clusters/portworx-in-tree/csi.json");
+        Path drivers =
+                Path.of("../../app/main/src/test/resources/clusters/portworx-in-tree/csi.json");
         DocumentReader.read(
                 new ByteArrayInputStream(Files.readAllBytes(drivers)),
                 "csi.json",

@@ -133,7 +133,7 @@ class PlacingPropertiesTest {
             return world;
         }
         List<String> zones =
-                ClusterReader.read(world).nodes().values().stream()
+                QuestionsSource.read(world).nodes().values().stream()
                         .map(node -> node.in("zone"))
                         .distinct()
                         .sorted()

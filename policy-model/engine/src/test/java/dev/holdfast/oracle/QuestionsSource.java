@@ -10,20 +10,20 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Reads the Kubernetes objects of a world as its policy sees them. */
-final class ClusterReader {
+final class QuestionsSource {
     private static final String HOSTNAME = "kubernetes.io/hostname";
 
     private final World world;
     private final Selector selector;
     private final Map<String, String> hosts = new HashMap<>();
 
-    private ClusterReader(World world) {
+    private QuestionsSource(World world) {
         this.world = world;
         this.selector = Selector.of(world.policy().at("spec", "selector"));
     }
 
     static Cluster read(World world) {
-        return new ClusterReader(world).cluster();
+        return new QuestionsSource(world).cluster();
     }
 
     private Cluster cluster() {

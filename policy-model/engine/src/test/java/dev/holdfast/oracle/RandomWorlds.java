@@ -61,7 +61,7 @@ final class RandomWorlds {
         while (true) {
             World world = worlds.withTroubles(worlds.withNodes(worlds.policies.draw()));
             world = seed % 10 == 9 ? withoutItsFirstZone(world) : world;
-            if (Completions.count(ClusterReader.read(world)) <= COMPLETIONS) {
+            if (Completions.count(QuestionsSource.read(world)) <= COMPLETIONS) {
                 return world;
             }
         }
@@ -69,7 +69,7 @@ final class RandomWorlds {
 
     /** All nodes of a zone are deleted, unless there is no other. */
     static World withoutItsFirstZone(World world) {
-        List<Cluster.Node> nodes = List.copyOf(ClusterReader.read(world).nodes().values());
+        List<Cluster.Node> nodes = List.copyOf(QuestionsSource.read(world).nodes().values());
         String zone = nodes.getFirst().in("zone");
         World left = world;
         for (Cluster.Node node : nodes) {

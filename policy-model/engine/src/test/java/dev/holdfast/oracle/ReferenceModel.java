@@ -18,7 +18,7 @@ final class ReferenceModel {
     private final List<Cluster> completions;
 
     ReferenceModel(World world) {
-        cluster = ClusterReader.read(world);
+        cluster = QuestionsSource.read(world);
         roles = world.policy().at("spec", "roles").items().stream().map(Role::new).toList();
         completions = Completions.of(cluster);
     }

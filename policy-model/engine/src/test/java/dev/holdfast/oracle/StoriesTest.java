@@ -93,7 +93,7 @@ class StoriesTest {
     void goalsAreBackTwoRoundsOfEvictionsAfterTheirZone(long seed) {
         SplittableRandom dice = new SplittableRandom(seed);
         World before = running(seed);
-        Map<String, Cluster.Node> nodes = ClusterReader.read(before).nodes();
+        Map<String, Cluster.Node> nodes = QuestionsSource.read(before).nodes();
         String zone = nodes.values().iterator().next().in("zone");
         World lost = before;
         List<Tree> back = new ArrayList<>();
@@ -147,7 +147,7 @@ class StoriesTest {
     void membersStartElsewhereWhereAGoalSaysSo(long seed) {
         SplittableRandom dice = new SplittableRandom(seed);
         World before = running(seed);
-        Cluster cluster = ClusterReader.read(before);
+        Cluster cluster = QuestionsSource.read(before);
         List<Tree> roles = before.policy().at("spec", "roles").items();
         for (Engine.GoalAnswer answer : Engine.UNDER_TEST.goals(before)) {
             Role role =

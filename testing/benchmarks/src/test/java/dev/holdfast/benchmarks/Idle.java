@@ -26,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What an installed instance costs while nothing happens, for {@code benchmarks/idle}. Not a test.
+ * What an installed instance costs while nothing happens, for {@code testing/benchmarks/idle}. Not
+ * a test.
  */
 @ControlPlane(
         nodeMonitorGracePeriodSeconds = 300,
@@ -36,7 +37,7 @@ final class Idle {
     static final String POLICY = "src/test/resources/audit.yaml";
     private static final List<String> IMAGES =
             List.of(
-                    System.getProperty("holdfast.benchmark.images", "../target/image")
+                    System.getProperty("holdfast.benchmark.images", "../../target/image")
                             .split(",", -1));
     private static final int ROUNDS = Integer.getInteger("holdfast.benchmark.rounds", 1);
     private static final int VOLUMES = Integer.getInteger("holdfast.benchmark.volumes", 12_500);
@@ -54,7 +55,7 @@ final class Idle {
         this.nodes = cluster.addZones(10);
         this.linstor = new MockLinstor(nodes);
         this.image = folder.resolve("image");
-        cluster.kubectl("apply", "-k", "../manifests/install").orThrow();
+        cluster.kubectl("apply", "-k", "../../manifests/install").orThrow();
         cluster.kubectl("scale", "-n", "holdfast", "deployment/holdfast", "--replicas=1").orThrow();
         cluster.kubectl("label", "namespace", "default", "holdfast.dev/locality=Preferred")
                 .orThrow();

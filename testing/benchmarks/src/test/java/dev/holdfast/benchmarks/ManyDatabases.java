@@ -22,12 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Resident memory and writes of {@code holdfast report -A}, with many databases at a real API
- * server. Not a test: no build runs it but {@code benchmarks/reporters}.
+ * server. Not a test: no build runs it but {@code testing/benchmarks/reporters}.
  */
 @ControlPlane(scheduler = Scheduler.MANUAL)
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class ManyDatabases {
-    private static final Path CRD = Path.of("../manifests/crd/datareports.holdfast.dev.yaml");
+    private static final Path CRD = Path.of("../../manifests/crd/datareports.holdfast.dev.yaml");
     private static final int DATABASES = Integer.getInteger("holdfast.benchmark.databases", 200);
     private static final int SECONDS = Integer.getInteger("holdfast.benchmark.seconds", 240);
 
@@ -60,7 +60,7 @@ class ManyDatabases {
             create(cluster, members);
             try (ServiceProcess reporter =
                     ServiceProcess.report(
-                            "../holdfast", folder.resolve("report.log"), cluster.kubeconfig())) {
+                            "../../holdfast", folder.resolve("report.log"), cluster.kubeconfig())) {
                 reporter.ready();
                 Thread.sleep(WARM_UP);
                 print(reporter);

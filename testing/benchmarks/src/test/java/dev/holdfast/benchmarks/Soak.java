@@ -31,8 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Many calls over TLS while pods change, the leader changes and the certificate is renewed: is each
  * answered rightly, and does memory stay as it is? Not a test: no build runs it but {@code
- * benchmarks/soak}, which reads what is written to the file {@code holdfast.benchmark.report}, and
- * makes the file {@code holdfast.benchmark.stop} to end it early.
+ * testing/benchmarks/soak}, which reads what is written to the file {@code
+ * holdfast.benchmark.report}, and makes the file {@code holdfast.benchmark.stop} to end it early.
  */
 @ControlPlane(
         scheduler = Scheduler.MANUAL,
@@ -66,14 +66,16 @@ class Soak {
         String kubeconfig = "--kubeconfig=" + cluster.kubeconfig();
         try (ServiceProcess service =
                         ServiceProcess.serve(
-                                "../holdfast",
+                                "../../holdfast",
                                 folder.resolve("called.log"),
                                 List.of(
                                         kubeconfig,
                                         "--config=" + configuration(served, admissionPort)));
                 ServiceProcess other =
                         ServiceProcess.serve(
-                                "../holdfast", folder.resolve("other.log"), List.of(kubeconfig));
+                                "../../holdfast",
+                                folder.resolve("other.log"),
+                                List.of(kubeconfig));
                 Callers callers =
                         new Callers(
                                 made,
@@ -103,7 +105,7 @@ class Soak {
     }
 
     private MadeUpDump fill(Cluster cluster) throws IOException, InterruptedException {
-        try (var files = Files.list(Path.of("../manifests/crd"))) {
+        try (var files = Files.list(Path.of("../../manifests/crd"))) {
             for (Path crd :
                     files.filter(file -> file.toString().contains("holdfast.dev")).toList()) {
                 cluster.applyCrd(Files.readString(crd));

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Resident memory of the service that watches a large cluster: {@link Memory} with an API server in
- * place of a dump. Not a test: no build runs it but {@code benchmarks/memory-watched}. Nobody else
- * is in that cluster, so that 155,000 objects may stand there as they are.
+ * place of a dump. Not a test: no build runs it but {@code testing/benchmarks/memory-watched}.
+ * Nobody else is in that cluster, so that 155,000 objects may stand there as they are.
  */
 @ControlPlane(
         scheduler = Scheduler.MANUAL,
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class WatchedMemory {
     private static final Path CRD =
-            Path.of("../manifests/crd/dataplacementpolicies.holdfast.dev.yaml");
+            Path.of("../../manifests/crd/dataplacementpolicies.holdfast.dev.yaml");
     private static final int NODES = Integer.getInteger("holdfast.benchmark.nodes", 5000);
     private static final int DATABASES = Integer.getInteger("holdfast.benchmark.databases", 1000);
     private static final int MEMBERS = 50;
@@ -48,7 +48,7 @@ class WatchedMemory {
         System.out.println("image");
         try (ServiceProcess service =
                 ServiceProcess.serve(
-                        "../target/image/bin/holdfast",
+                        "../../target/image/bin/holdfast",
                         folder.resolve("image.log"),
                         List.of(),
                         Map.of("KUBECONFIG", cluster.kubeconfig().toString()))) {
@@ -57,7 +57,7 @@ class WatchedMemory {
         System.out.println("clone");
         try (ServiceProcess service =
                 ServiceProcess.serve(
-                        "../holdfast",
+                        "../../holdfast",
                         folder.resolve("clone.log"),
                         List.of("--kubeconfig=" + cluster.kubeconfig()))) {
             Memory.measure(service, request, NODES);

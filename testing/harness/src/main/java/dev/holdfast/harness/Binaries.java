@@ -79,7 +79,7 @@ record Binaries(Path directory) {
                 .map(Binaries::built)
                 .orElseGet(() ->
                         new Search.Missing(
-                                remedy("no build script test-harness/binaries/build found")));
+                                remedy("no build script testing/harness/binaries/build found")));
     }
 
     private static boolean isComplete(Path directory) {
@@ -91,7 +91,7 @@ record Binaries(Path directory) {
         if (given != null) {
             return Optional.of(Path.of(given)).filter(Files::exists);
         }
-        return inClone(workingDirectory, "test-harness/binaries/build");
+        return inClone(workingDirectory, "testing/harness/binaries/build");
     }
 
     /** A file or folder of the clone that the working directory is in. */
@@ -112,7 +112,7 @@ record Binaries(Path directory) {
 
     private static String remedy(String cause) {
         return cause
-                + "; to run these tests install Go 1.26 or newer and run test-harness/binaries/build, or set KUBEBUILDER_ASSETS to a directory with "
+                + "; to run these tests install Go 1.26 or newer and run testing/harness/binaries/build, or set KUBEBUILDER_ASSETS to a directory with "
                 + String.join(", ", NAMES);
     }
 

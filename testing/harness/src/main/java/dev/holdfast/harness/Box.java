@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** One machine of namespaces and cgroups, as the script test-harness/nodes/box makes it. */
+/** One machine of namespaces and cgroups, as the script testing/harness/nodes/box makes it. */
 final class Box {
     private static final int TAIL_LINES = 10;
 

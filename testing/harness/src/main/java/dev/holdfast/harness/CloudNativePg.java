@@ -52,7 +52,7 @@ public final class CloudNativePg {
     /** The first call on a machine builds it. Where it cannot be had, the test is skipped. */
     public static CloudNativePg forCluster(Cluster cluster) {
         Path script =
-                Binaries.inClone(Path.of(""), "test-harness/cloudnative-pg/build").orElseThrow();
+                Binaries.inClone(Path.of(""), "testing/harness/cloudnative-pg/build").orElseThrow();
         CommandResult built =
                 Commands.run(Await.PATIENCE, Binaries.INSTALL_NOTHING, List.of(script.toString()));
         assumeTrue(built.exitCode() == 0, built.errors());

@@ -20,10 +20,12 @@ public final class Controllers {
     }
 
     /**
-     * Finds what {@code test-harness/controllers/build} has built. Without it, the test is skipped.
+     * Finds what {@code testing/harness/controllers/build} has built. Without it, the test is
+     * skipped.
      */
     public static Controllers forCluster(Cluster cluster) {
-        Path script = Binaries.inClone(Path.of(""), "test-harness/controllers/build").orElseThrow();
+        Path script =
+                Binaries.inClone(Path.of(""), "testing/harness/controllers/build").orElseThrow();
         CommandResult built =
                 Commands.run(Await.PATIENCE, Binaries.INSTALL_NOTHING, List.of(script.toString()));
         assumeTrue(built.exitCode() == 0, built.errors());

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * What real nodes are made of.
  *
- * @param scripts the folder test-harness/nodes
+ * @param scripts the folder testing/harness/nodes
  * @param system what the script build made: a root file system and the base layer of images
  * @param binaries with kubelet and kube-proxy
  */
@@ -32,9 +32,9 @@ record NodeKit(Path scripts, Path system, Binaries binaries) {
     }
 
     static Search search() {
-        return Binaries.inClone(Path.of(""), "test-harness/nodes")
+        return Binaries.inClone(Path.of(""), "testing/harness/nodes")
                 .map(NodeKit::search)
-                .orElse(new Search.Missing("real nodes need the folder test-harness/nodes"));
+                .orElse(new Search.Missing("real nodes need the folder testing/harness/nodes"));
     }
 
     static Search search(Path scripts) {

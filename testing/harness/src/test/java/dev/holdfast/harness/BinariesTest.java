@@ -71,7 +71,7 @@ class BinariesTest {
     }
 
     private void script(String text) throws IOException {
-        Path directory = Files.createDirectories(temporary.resolve("test-harness/binaries"));
+        Path directory = Files.createDirectories(temporary.resolve("testing/harness/binaries"));
         Files.writeString(directory.resolve("build"), text);
     }
 

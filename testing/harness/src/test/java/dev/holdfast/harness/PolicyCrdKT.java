@@ -18,8 +18,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @ControlPlane(scheduler = Scheduler.MANUAL)
 class PolicyCrdKT {
     private static final Path CRD =
-            Path.of("../manifests/crd/dataplacementpolicies.holdfast.dev.yaml");
-    private static final Path POLICIES = Path.of("../policy-model/src/test/resources/policies");
+            Path.of("../../manifests/crd/dataplacementpolicies.holdfast.dev.yaml");
+    private static final Path POLICIES =
+            Path.of("../../policy-model/policy/src/test/resources/policies");
     private static final Duration DISCOVERY = Duration.ofSeconds(30);
 
     private final Cluster cluster;

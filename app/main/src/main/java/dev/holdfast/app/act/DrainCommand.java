@@ -1,7 +1,7 @@
 package dev.holdfast.app.act;
 
-import dev.holdfast.app.ask.ClusterReaderOptions;
 import dev.holdfast.app.ask.NodeSelection;
+import dev.holdfast.app.ask.QuestionsSourceOptions;
 import dev.holdfast.app.ask.ReplaceOption;
 import dev.holdfast.dryrun.NodeChoice;
 import dev.holdfast.dryrun.OutputFormat;
@@ -56,7 +56,7 @@ public final class DrainCommand implements Callable<Integer> {
     }
 
     @Spec private CommandSpec spec;
-    @Mixin private ClusterReaderOptions reader = new ClusterReaderOptions();
+    @Mixin private QuestionsSourceOptions reader = new QuestionsSourceOptions();
     @Mixin private NodeSelection.Selector selector = new NodeSelection.Selector();
 
     @Parameters(

@@ -1,6 +1,6 @@
 package dev.holdfast.app.act;
 
-import dev.holdfast.app.ask.ClusterReaderOptions;
+import dev.holdfast.app.ask.QuestionsSourceOptions;
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
 abstract class JudgedCommand implements Callable<Integer> {
     @Spec CommandSpec spec;
     @Mixin MemberOptions target = new MemberOptions();
-    @Mixin ClusterReaderOptions reader = new ClusterReaderOptions();
+    @Mixin QuestionsSourceOptions reader = new QuestionsSourceOptions();
 
     @Option(
             names = {"-y", "--yes"},

@@ -1,7 +1,7 @@
 package dev.holdfast.app.act;
 
-import dev.holdfast.cluster.live.ClusterListing;
 import dev.holdfast.cluster.live.Kinds;
+import dev.holdfast.cluster.live.ListedObjects;
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.exit.CommandFailed;
@@ -66,7 +66,7 @@ public final class UnparkCommand implements Callable<Integer> {
             PodName pod =
                     usual.isPresent()
                                     && !(name.contains("/")
-                                            && ClusterListing.has(
+                                            && ListedObjects.has(
                                                     client,
                                                     Kinds.POD,
                                                     PodName.of(name).namespace(),

@@ -13,10 +13,10 @@ import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.kube.config.Kubeconfig;
-import dev.holdfast.operations.state.ClusterState;
 import dev.holdfast.operations.state.DumpObjects;
+import dev.holdfast.operations.state.LoadedQuestions;
 import dev.holdfast.operations.state.StateFiles;
-import dev.holdfast.operations.state.WatchedCluster;
+import dev.holdfast.operations.state.WatchedQuestions;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.discovery.PresetMode;
@@ -178,11 +178,11 @@ final class ClusterOptions {
     }
 
     /** Starts to watch all namespaces of a running cluster, for a command that asks many times. */
-    WatchedCluster watch(ViewListener listener, DrainConsent consent, PrintWriter err)
+    WatchedQuestions watch(ViewListener listener, DrainConsent consent, PrintWriter err)
             throws CommandFailed {
         List<DataPlacementPolicy> given = given(List.of(), err);
         List<Preset> known = presets();
-        return new WatchedCluster(
+        return new WatchedQuestions(
                 options.watch(known, listener, err),
                 known,
                 situation -> withPolicies(withOptions(situation), given).accepting(consent),
@@ -201,7 +201,7 @@ final class ClusterOptions {
     }
 
     /** Reads the cluster, and throws if files have errors or nothing can be judged. */
-    private ClusterState state(
+    private LoadedQuestions state(
             List<Path> more,
             Optional<String> place,
             Set<String> wanted,
@@ -210,7 +210,7 @@ final class ClusterOptions {
             throws CommandFailed {
         List<Path> files = new ArrayList<>(state);
         files.addAll(more);
-        ClusterState source = options.state(files, place, wanted, presets(), false, err);
+        LoadedQuestions source = options.state(files, place, wanted, presets(), false, err);
         if (!files.isEmpty()) {
             var _ = complete(source.read());
         }
@@ -231,7 +231,7 @@ final class ClusterOptions {
         List<DataPlacementPolicy> given = given(more, err);
         Optional<String> place =
                 files.isEmpty() ? Optional.of(namespace().orElse("")) : Optional.empty();
-        ClusterState source = options.state(files, place, Set.of(), known, true, err);
+        LoadedQuestions source = options.state(files, place, Set.of(), known, true, err);
         if (!files.isEmpty()) {
             var _ = complete(source.read());
         }

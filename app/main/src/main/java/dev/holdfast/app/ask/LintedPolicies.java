@@ -10,7 +10,7 @@ import dev.holdfast.dryrun.lint.ReportLint;
 import dev.holdfast.dryrun.situation.NamespaceScope;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
-import dev.holdfast.operations.state.ClusterState;
+import dev.holdfast.operations.state.LoadedQuestions;
 import dev.holdfast.operations.state.StateFiles;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.check.PolicyFinding;
@@ -71,7 +71,7 @@ record LintedPolicies(
 
     private static LintedPolicies ofCluster(List<Path> state, StateOptions options, PrintWriter err)
             throws CommandFailed {
-        ClusterState cluster = cluster(state, Set.of(), options, err);
+        LoadedQuestions cluster = cluster(state, Set.of(), options, err);
         // A dump is read whole, and -n chooses from its policies.
         LintedPolicies all =
                 of(cluster.read(), viewOf(cluster), cluster.questions().situation().coverage());
@@ -106,7 +106,7 @@ record LintedPolicies(
                             .map(DataPlacementPolicy::namespace)
                             .collect(Collectors.toCollection(TreeSet::new));
             given.view().forEachReport(report -> wanted.add(report.report().namespace()));
-            ClusterState cluster = cluster(state, wanted, options, err);
+            LoadedQuestions cluster = cluster(state, wanted, options, err);
             DumpFinding.lines(cluster.read().errors())
                     .forEach(error -> err.println("holdfast: warning: " + error));
             view = viewOf(cluster);
@@ -117,10 +117,10 @@ record LintedPolicies(
         return of(given, view, NamespaceScope.ALL);
     }
 
-    private static ClusterState cluster(
+    private static LoadedQuestions cluster(
             List<Path> state, Set<String> wanted, StateOptions options, PrintWriter err)
             throws CommandFailed {
-        ClusterState cluster =
+        LoadedQuestions cluster =
                 options.state(
                         state,
                         state.isEmpty() ? Optional.empty() : Optional.of(""),
@@ -132,7 +132,7 @@ record LintedPolicies(
         return cluster;
     }
 
-    private static ClusterView viewOf(ClusterState cluster) {
+    private static ClusterView viewOf(LoadedQuestions cluster) {
         return cluster.read().view().at(cluster.time().orElseGet(Instant::now));
     }
 
@@ -171,7 +171,7 @@ record LintedPolicies(
         }
         if (hasPods(view, policies) && view.nodeCount() == 0) {
             throw new CommandFailed(
-                    ExitCode.DATA, ClusterState.NO_NODES + ClusterState.HOW_TO_GET_ONE);
+                    ExitCode.DATA, LoadedQuestions.NO_NODES + LoadedQuestions.HOW_TO_GET_ONE);
         }
     }
 

@@ -7,7 +7,7 @@ import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.kube.config.Kubeconfig;
-import dev.holdfast.operations.ClusterReader;
+import dev.holdfast.operations.QuestionsSource;
 import dev.holdfast.presets.facts.DrainConsent;
 import dev.holdfast.view.PodState;
 import java.io.PrintWriter;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
  * Gives {@code drain}, {@code move} and {@code park} the same options as {@code drain-check} for
  * reading a cluster and asking its databases, so that all four judge it alike.
  */
-public final class ClusterReaderOptions implements ClusterReader {
+public final class QuestionsSourceOptions implements QuestionsSource {
     @Mixin private ClusterOptions source = new ClusterOptions();
     @Mixin private RequireOption required = new RequireOption();
     @Mixin private AskOptions ask = new AskOptions();

@@ -2,9 +2,9 @@ package dev.holdfast.app.ask;
 
 import dev.holdfast.cluster.Dump;
 import dev.holdfast.cluster.StorageServers;
-import dev.holdfast.cluster.live.ClusterListing;
 import dev.holdfast.cluster.live.CommandView;
 import dev.holdfast.cluster.live.Kinds;
+import dev.holdfast.cluster.live.ListedObjects;
 import dev.holdfast.cluster.live.ViewListener;
 import dev.holdfast.cluster.storage.InvalidProfileException;
 import dev.holdfast.cluster.storage.StorageProfile;
@@ -16,8 +16,8 @@ import dev.holdfast.kube.ApiResource;
 import dev.holdfast.kube.config.Kubeconfig;
 import dev.holdfast.operations.report.NamedServer;
 import dev.holdfast.operations.report.StorageAsker;
-import dev.holdfast.operations.state.ClusterLister;
-import dev.holdfast.operations.state.ClusterState;
+import dev.holdfast.operations.state.LoadedQuestions;
+import dev.holdfast.operations.state.ObjectLister;
 import dev.holdfast.operations.state.StateFiles;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.recognition.ReadPods;
@@ -111,7 +111,7 @@ final class StateOptions {
 
     private boolean has(ApiResource resource, String place, String name) throws CommandFailed {
         try (KubernetesClient client = cluster().client(1)) {
-            return ClusterListing.has(client, resource, place, name);
+            return ListedObjects.has(client, resource, place, name);
         } catch (KubernetesClientException e) {
             throw cluster().unavailable(e);
         }
@@ -143,7 +143,7 @@ final class StateOptions {
      * @param forDump whether the objects themselves are kept, for {@code holdfast dump}
      * @throws CommandFailed when it cannot be read
      */
-    ClusterState state(
+    LoadedQuestions state(
             List<Path> files,
             Optional<String> place,
             Set<String> wanted,
@@ -175,7 +175,7 @@ final class StateOptions {
     }
 
     /** Reads the running cluster, and shows the progress on a terminal. */
-    private ClusterState listed(
+    private LoadedQuestions listed(
             List<String> namespaces,
             List<Preset> presets,
             List<StorageProfile> storage,
@@ -183,13 +183,13 @@ final class StateOptions {
             boolean forDump,
             PrintWriter err)
             throws CommandFailed {
-        ClusterLister.Listed listed;
+        ObjectLister.Listed listed;
         // With one attempt for each request, the user learns at once if the cluster does not
         // answer.
         try (KubernetesClient client = cluster().client(1);
                 ListProgress progress = ListProgress.on(err)) {
             listed =
-                    new ClusterLister(client, presets, storage, asker, forDump, progress)
+                    new ObjectLister(client, presets, storage, asker, forDump, progress)
                             .list(namespaces);
         } catch (KubernetesClientException e) {
             throw cluster().unavailable(e);
@@ -288,7 +288,7 @@ final class StateOptions {
                     ExitCode.USAGE,
                     e.getMessage()
                             + ", or give the state of a cluster as a file: "
-                            + ClusterState.HOW_TO_GET_ONE);
+                            + LoadedQuestions.HOW_TO_GET_ONE);
         }
     }
 }

@@ -28,7 +28,7 @@ public record Configuration(
         ExtenderConfig extender,
         ListenConfig probes,
         SourceConfig source,
-        DrainConfig drain,
+        ShutdownConfig drain,
         WarmUpConfig warmUp,
         LeaderConfig leader,
         Optional<AdmissionConfig> admission,

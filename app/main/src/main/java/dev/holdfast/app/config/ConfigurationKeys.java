@@ -25,8 +25,8 @@ public final class ConfigurationKeys {
                     Configuration.class,
                     Map.of(
                             Duration.class, DurationSyntax::positive,
-                            DrainConfig.Grace.class,
-                                    text -> new DrainConfig.Grace(DurationSyntax.parse(text)),
+                            ShutdownConfig.Grace.class,
+                                    text -> new ShutdownConfig.Grace(DurationSyntax.parse(text)),
                             Path.class, Path::of,
                             URI.class, URI::create,
                             AdmissionConfig.HookUrl.class,

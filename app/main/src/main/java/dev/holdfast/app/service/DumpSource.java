@@ -33,8 +33,8 @@ record DumpSource(
         DisruptionBudgets budgets,
         PresetResources resources,
         boolean everyPod)
-        implements ClusterSource {
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterSource.class);
+        implements ViewSource {
+    private static final Logger LOG = LoggerFactory.getLogger(ViewSource.class);
 
     static DumpSource read(
             Configuration configuration, List<StorageProfile> profiles, StorageServers servers)

@@ -4,7 +4,7 @@ import dev.holdfast.admission.GuardCalls;
 import dev.holdfast.admission.GuardWebhooks;
 import dev.holdfast.admission.LocalityWebhook;
 import dev.holdfast.admission.RoomWebhooks;
-import dev.holdfast.admission.WebhookAnswer;
+import dev.holdfast.admission.WebhookInputs;
 import dev.holdfast.admission.WorkloadWebhooks;
 import dev.holdfast.app.config.AdmissionConfig;
 import dev.holdfast.app.config.Configuration;
@@ -28,7 +28,6 @@ import dev.holdfast.guard.ScaleDowns;
 import dev.holdfast.kube.ClusterClient;
 import dev.holdfast.placement.AssumedPods;
 import dev.holdfast.policy.DataPlacementPolicy;
-import dev.holdfast.serving.Request;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ViewState;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -37,13 +36,9 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The guard of a service that watches a cluster, with what runs beside it. */
@@ -117,7 +112,7 @@ final class GuardService implements AutoCloseable {
         this.locality =
                 new LocalityWebhook(
                         states,
-                        AdmissionEndpoints::pod,
+                        WebhookWiring::pod,
                         source::schedulers,
                         source.cluster().options().replicatingDrivers(),
                         (namespace, name) ->
@@ -137,7 +132,7 @@ final class GuardService implements AutoCloseable {
     }
 
     /** Whether the API server says that a policy matches no pod. */
-    boolean selectsNothing(DataPlacementPolicy policy) {
+    private boolean selectsNothing(DataPlacementPolicy policy) {
         try {
             return current.selected(policy).isEmpty();
         } catch (IOException _) {
@@ -145,47 +140,15 @@ final class GuardService implements AutoCloseable {
         }
     }
 
-    /** The webhooks by the last part of their paths. */
-    Map<String, Function<Request, CompletableFuture<WebhookAnswer>>> hooks() {
-        var all = new HashMap<>(ofGuard());
-        room.ifPresent(shared -> {
-            // Before the guard, so that a refused binding leaves no entry in a ledger.
-            all.put(
-                    "bindings",
-                    request -> shared.ours(request.body(), () -> hooks.binding(request.body())));
-            all.put("room", request -> shared.ours(request.body()));
-            all.put("room-cleared", request -> shared.others(request.body()));
-            all.put("room-victims", request -> RoomWebhooks.victim(request.body()));
-            all.put("room-pending", request -> RoomWebhooks.pendingVictim(request.body()));
-        });
-        return all;
-    }
-
-    private Map<String, Function<Request, CompletableFuture<WebhookAnswer>>> ofGuard() {
-        return Map.of(
-                "bindings", request -> hooks.binding(request.body()),
-                "claims", request -> hooks.claim(request.body()),
-                "volumes", request -> hooks.volume(request.body()),
-                "evictions", request -> hooks.eviction(request.body(), request.patience()),
-                "restarts", request -> workloads.restart(request.body(), request.patience()),
-                "scales", request -> workloads.scale(request.body()),
-                "statefulsets", request -> workloads.statefulSet(request.body()),
-                "parking", request -> workloads.parking(request.body()));
-    }
-
-    /** The webhook for pods without a policy, which reads claims as the guard does. */
-    LocalityWebhook locality() {
-        return locality;
+    /** Returns the webhooks that ask the API server. */
+    WebhookInputs.Guarded webhooks() {
+        return new WebhookInputs.Guarded(
+                hooks, workloads, room, locality, owners, this::selectsNothing);
     }
 
     /** As {@link Guard#isCrowded}. */
     boolean isCrowded() {
         return guard.isCrowded();
-    }
-
-    /** StatefulSets as the API server has them now. */
-    MemberOwners owners() {
-        return owners;
     }
 
     /** What the extender knows: also whom the binding webhook of any instance has just let. */

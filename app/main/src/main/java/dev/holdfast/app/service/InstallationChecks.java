@@ -1,7 +1,7 @@
 package dev.holdfast.app.service;
 
 import dev.holdfast.app.config.Configuration;
-import dev.holdfast.cluster.live.LiveCluster;
+import dev.holdfast.cluster.live.LiveViewState;
 import dev.holdfast.controller.LeaderTask;
 import dev.holdfast.controller.WebhookCoverage;
 import dev.holdfast.controller.installation.FactsWriter;
@@ -40,7 +40,7 @@ import java.util.function.BooleanSupplier;
  */
 record InstallationChecks(
         Configuration configuration,
-        LiveCluster cluster,
+        LiveViewState cluster,
         WatchedSchedulers watched,
         StatusConfigMap store,
         Optional<WebhookProbe> webhooks,
@@ -54,7 +54,7 @@ record InstallationChecks(
     static InstallationChecks of(
             KubernetesClient client,
             Configuration configuration,
-            LiveCluster cluster,
+            LiveViewState cluster,
             WatchedSchedulers watched,
             BooleanSupplier ready,
             MeterRegistry registry) {

@@ -1,7 +1,7 @@
 package dev.holdfast.app.service;
 
 import dev.holdfast.app.config.LeaderConfig;
-import dev.holdfast.cluster.live.LiveCluster;
+import dev.holdfast.cluster.live.LiveViewState;
 import dev.holdfast.cluster.live.ViewListener;
 import dev.holdfast.controller.LeaderWork;
 import dev.holdfast.controller.Leadership;
@@ -37,7 +37,7 @@ final class LeaderService implements AutoCloseable {
     static LeaderService start(
             KubernetesClient client,
             LeaderConfig wanted,
-            LiveCluster cluster,
+            LiveViewState cluster,
             WebhookSetup hooks,
             InstallationChecks checks,
             Optional<UnboundWatch> unbound,

@@ -1,7 +1,7 @@
 package dev.holdfast.app.service;
 
 import dev.holdfast.app.config.LeaderConfig;
-import dev.holdfast.cluster.live.LiveCluster;
+import dev.holdfast.cluster.live.LiveViewState;
 import dev.holdfast.controller.LeaderTask;
 import dev.holdfast.controller.PodRequeuer;
 import dev.holdfast.controller.WaitingPods;
@@ -51,7 +51,7 @@ import java.util.function.Function;
 record LeaderTasks(
         KubernetesClient client,
         LeaderConfig wanted,
-        LiveCluster cluster,
+        LiveViewState cluster,
         WebhookSetup hooks,
         InstallationChecks checks,
         BooleanSupplier mayWrite,

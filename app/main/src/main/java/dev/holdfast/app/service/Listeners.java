@@ -1,11 +1,13 @@
 package dev.holdfast.app.service;
 
+import dev.holdfast.admission.AdmissionEndpoints;
 import dev.holdfast.app.ask.ReviewObjects;
 import dev.holdfast.app.config.AdmissionConfig;
 import dev.holdfast.app.config.Configuration;
 import dev.holdfast.app.config.DryRunConfig;
 import dev.holdfast.cluster.storage.StorageProfiles;
 import dev.holdfast.controller.certificate.OwnCertificates;
+import dev.holdfast.extender.ExtenderEndpoints;
 import dev.holdfast.kube.ClusterClient;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.serving.Endpoint;
@@ -35,9 +37,9 @@ final class Listeners {
 
     private final Configuration configuration;
     private final ServerShell shell;
-    private final ClusterSource source;
+    private final ViewSource source;
 
-    Listeners(Configuration configuration, ServerShell shell, ClusterSource source) {
+    Listeners(Configuration configuration, ServerShell shell, ViewSource source) {
         this.configuration = configuration;
         this.shell = shell;
         this.source = source;
@@ -74,7 +76,8 @@ final class Listeners {
             paths = source.live().flatMap(live -> live.hooks().key()).orElseThrow()::open;
         }
         List<Endpoint> endpoints =
-                AdmissionEndpoints.of(source::state, source::schedulers, guarding);
+                AdmissionEndpoints.of(
+                        WebhookWiring.inputs(source::state, source::schedulers, guarding));
         return Optional.of(
                 shell.openCalls(
                         listen,

@@ -3,9 +3,9 @@ package dev.holdfast.app.service;
 import dev.holdfast.app.config.AdmissionConfig;
 import dev.holdfast.app.config.Configuration;
 import dev.holdfast.cluster.live.FreshCopies;
-import dev.holdfast.cluster.live.LiveCluster;
 import dev.holdfast.cluster.live.LiveOptions;
 import dev.holdfast.cluster.live.LiveView;
+import dev.holdfast.cluster.live.LiveViewState;
 import dev.holdfast.cluster.live.ProtectedNamespaces;
 import dev.holdfast.cluster.live.ViewListener;
 import dev.holdfast.controller.facts.PresetFactMaker;
@@ -34,13 +34,13 @@ import java.util.function.BooleanSupplier;
  */
 record LiveSource(
         KubernetesClient apiServer,
-        LiveCluster cluster,
+        LiveViewState cluster,
         WebhookSetup hooks,
         WatchedSchedulers watchedSchedulers,
         Optional<UnboundWatch> unbound,
         FreshCopies copies,
         AssumedPods assumed)
-        implements ClusterSource {
+        implements ViewSource {
     /**
      * Starts the watch, and stands for election if the configuration says so.
      *
@@ -60,8 +60,8 @@ record LiveSource(
                         Kubeconfig.of(configuration.source().kubeconfig(), Optional.empty())
                                 .client());
         String own = InstanceName.namespace(client, configuration.leader());
-        LiveCluster cluster =
-                new LiveCluster(
+        LiveViewState cluster =
+                new LiveViewState(
                         options.protecting(
                                         ProtectedNamespaces.of(
                                                 configuration.protect().enforcement(), own))

@@ -1,6 +1,6 @@
 package dev.holdfast.app.service;
 
-import dev.holdfast.cluster.live.ClusterListing;
+import dev.holdfast.cluster.live.ListedObjects;
 import dev.holdfast.cluster.object.DrainLease;
 import dev.holdfast.cluster.object.Field;
 import dev.holdfast.cluster.object.MalformedObjectException;
@@ -9,7 +9,7 @@ import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.volume.WipedCopies;
 import dev.holdfast.kube.ApiErrors;
 import dev.holdfast.kube.ClusterClient;
-import dev.holdfast.operations.state.ObservedCluster;
+import dev.holdfast.operations.state.SituationInputs;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.view.Change;
@@ -27,15 +27,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster of the service for people's questions, databases without a policy among it. */
-final class ServedClusters implements Snapshot.Source {
-    private final ClusterSource source;
+final class ServedSnapshots implements Snapshot.Source {
+    private final ViewSource source;
     private final String exampleManifest;
     private final List<Preset> presets = Presets.builtIn();
     private @Nullable Judged last;
 
     private record Judged(ClusterView view, Snapshot snapshot) {}
 
-    ServedClusters(ClusterSource source, String exampleManifest) {
+    ServedSnapshots(ViewSource source, String exampleManifest) {
         this.source = source;
         this.exampleManifest = exampleManifest;
     }
@@ -62,7 +62,7 @@ final class ServedClusters implements Snapshot.Source {
                     .map(ClusterClient::impatient)
                     .map(client ->
                             read.with(
-                                    ClusterListing.budgets(client, List.of(""), _ -> {}),
+                                    ListedObjects.budgets(client, List.of(""), _ -> {}),
                                     wipedCopies(client, read.questions().situation().view())))
                     .orElse(read);
         } catch (KubernetesClientException e) {
@@ -79,7 +79,7 @@ final class ServedClusters implements Snapshot.Source {
         try {
             return source.client()
                     .map(ClusterClient::impatient)
-                    .map(client -> ClusterListing.admission(client, namespaces))
+                    .map(client -> ListedObjects.admission(client, namespaces))
                     .orElse(List.of());
         } catch (KubernetesClientException e) {
             throw new Snapshot.NotKnown(
@@ -90,7 +90,7 @@ final class ServedClusters implements Snapshot.Source {
 
     private static List<Change> wipedCopies(KubernetesClient client, ClusterView view) {
         List<Change> changes = new ArrayList<>();
-        ClusterListing.drainLease(client, _ -> changes.add(WipedCopies.UNREAD))
+        ListedObjects.drainLease(client, _ -> changes.add(WipedCopies.UNREAD))
                 .map(Field::root)
                 .flatMap(DrainLease::wiped)
                 .ifPresent(wiped -> {
@@ -142,7 +142,7 @@ final class ServedClusters implements Snapshot.Source {
 
     private Situation situation(
             ClusterView view, Instant now, boolean everyPod, List<Unread> unread) {
-        return new ObservedCluster(
+        return new SituationInputs(
                         view,
                         source.resources(),
                         now,

@@ -8,6 +8,7 @@ import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.extender.ClusterActivity;
 import dev.holdfast.extender.Extender;
+import dev.holdfast.extender.ExtenderEndpoints;
 import dev.holdfast.extender.PlacementRules;
 import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.ListenerLimits;
@@ -35,7 +36,7 @@ public final class Service implements AutoCloseable {
 
     private final Configuration configuration;
     private final ServerShell shell;
-    private final ClusterSource source;
+    private final ViewSource source;
     private final Snapshot.Source clusters;
     private final Ports ports;
     private final OpenResources chores;
@@ -46,7 +47,7 @@ public final class Service implements AutoCloseable {
     private Service(
             Configuration configuration,
             ServerShell shell,
-            ClusterSource source,
+            ViewSource source,
             Snapshot.Source clusters,
             Ports ports,
             OpenResources chores,
@@ -101,8 +102,8 @@ public final class Service implements AutoCloseable {
 
         chores.add(OldGeneration.watch(registry));
 
-        ClusterSource source =
-                ClusterSource.open(
+        ViewSource source =
+                ViewSource.open(
                         configuration, registry, () -> shell.health().reasons().isEmpty(), watches);
         Optional<GuardService> guarding =
                 source.live()
@@ -124,11 +125,10 @@ public final class Service implements AutoCloseable {
                 source.client()
                         .map(client -> new PodEvents(client, InstanceName.NAME, Clock.systemUTC()));
         SamplingWatch sampling = chores.add(SamplingWatch.start(events, registry));
-        Snapshot.Source clusters = new ServedClusters(source, demoManifest.orElse(""));
+        Snapshot.Source clusters = new ServedSnapshots(source, demoManifest.orElse(""));
 
         Listeners listeners = new Listeners(configuration, shell, source);
-        Backpressure backpressure =
-                new Backpressure(() -> guarding.filter(GuardService::isCrowded).isPresent());
+
         List<Endpoint> endpoints =
                 new ArrayList<>(
                         ExtenderEndpoints.of(
@@ -140,9 +140,9 @@ public final class Service implements AutoCloseable {
                                 answer ->
                                         guarding.ifPresent(
                                                 guard -> guard.refusedPreemption(answer)),
-                                backpressure,
+                                () -> guarding.filter(GuardService::isCrowded).isPresent(),
                                 registry));
-        demoManifest.ifPresent(_ -> endpoints.addAll(AdmissionEndpoints.podsOnly(source::state)));
+        demoManifest.ifPresent(_ -> endpoints.addAll(WebhookWiring.podsOnly(source::state)));
         Ports ports =
                 new Ports(
                         probesPort,
@@ -187,16 +187,18 @@ public final class Service implements AutoCloseable {
     private static WarmUp warmUp(
             Configuration configuration,
             ServerShell shell,
-            ClusterSource source,
+            ViewSource source,
             Extender extender,
             Optional<GuardService> guarding) {
         Function<ClusterView, List<WarmUp.Rehearsal>> rehearsals =
                 view -> {
                     List<WarmUp.Rehearsal> all =
-                            new ArrayList<>(ExtenderEndpoints.rehearsals(extender, view));
+                            new ArrayList<>(
+                                    ExtenderEndpoints.rehearsals(
+                                            extender, WarmUpBodies.calls(view)));
                     if (configuration.admission().isPresent()) {
                         all.addAll(
-                                AdmissionEndpoints.rehearsals(
+                                WebhookWiring.rehearsals(
                                         view, source::state, source::schedulers, guarding));
                     }
                     return all;

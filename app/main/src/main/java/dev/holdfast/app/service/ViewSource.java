@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Where the view comes from: a dump, or an API server. */
-sealed interface ClusterSource permits DumpSource, LiveSource {
+sealed interface ViewSource permits DumpSource, LiveSource {
     /**
      * A dump that is read now, or an API server that is watched from now on.
      *
@@ -31,7 +31,7 @@ sealed interface ClusterSource permits DumpSource, LiveSource {
      * @param resources gets what is started
      * @throws CommandFailed when a dump or the kubeconfig cannot be read
      */
-    static ClusterSource open(
+    static ViewSource open(
             Configuration configuration,
             PrometheusMeterRegistry registry,
             BooleanSupplier ready,

@@ -42,7 +42,8 @@ final class FieldPoliciesTest {
     private static final List<Result> WORST_FIRST =
             List.of(Result.FAIL, Result.UNKNOWN, Result.HOLD);
     private static final Path EXAMPLES =
-            Path.of("../presets/src/test/resources/dev/holdfast/presets/testkit/databases.yaml");
+            Path.of(
+                    "../../databases/presets/src/test/resources/dev/holdfast/presets/testkit/databases.yaml");
 
     private static final PrintWriter QUIET = new PrintWriter(Writer.nullWriter());
 

@@ -141,7 +141,7 @@ final class NodesCommandsTest {
                     drain-check a1 -                     | 64 | for a file, write --state -
                     drain-check a1 src                   | 64 | for a file, write --state src
                     drain-check a1 src/main              | 64 | for a file, write --state src/main
-                    drain-check ../manifests             | 64 | for a file, write --state ../manifests
+                    drain-check ../../manifests             | 64 | for a file, write --state ../../manifests
                     drain-check db/one-0 db/one-1        | 64 | ask about each pod on its own
                     drain-check one-0 one-1 -n db        | 64 | for nodes, leave out -n
                     drain-check -n db                    | 64 | for nodes, leave out -n

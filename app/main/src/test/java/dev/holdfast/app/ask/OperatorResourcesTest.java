@@ -184,7 +184,7 @@ final class OperatorResourcesTest {
         Run run =
                 Run.of(
                         "survive",
-                        "../manifests/examples/demo/cluster",
+                        "../../manifests/examples/demo/cluster",
                         "--preset",
                         preset.toString());
 

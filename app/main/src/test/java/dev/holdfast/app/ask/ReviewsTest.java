@@ -31,7 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Questions as JSON. */
 final class ReviewsTest {
-    private static final Path EXAMPLES = Path.of("../manifests/examples");
+    private static final Path EXAMPLES = Path.of("../../manifests/examples");
     private static final JsonMapper JSON = new JsonMapper();
 
     private final PlacementReviews reviews =

@@ -217,7 +217,8 @@ final class ConfigurationFileTest {
         assertThat(source.storage().getLast().bodyBytes()).isEqualTo(64 << 20);
 
         assertThat(read.drain())
-                .isEqualTo(new DrainConfig(new DrainConfig.Grace(ofSeconds(10)), ofSeconds(11)));
+                .isEqualTo(
+                        new ShutdownConfig(new ShutdownConfig.Grace(ofSeconds(10)), ofSeconds(11)));
         assertThat(read.warmUp()).isEqualTo(new WarmUpConfig(12, ofSeconds(13)));
         LeaderConfig leader = read.leader();
         assertThat(leader.elect()).isFalse();

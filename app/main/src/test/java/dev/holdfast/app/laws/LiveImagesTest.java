@@ -13,7 +13,7 @@ import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.drain.DrainAssessor;
 import dev.holdfast.operations.report.NamedServer;
 import dev.holdfast.operations.report.StorageAsker;
-import dev.holdfast.operations.state.WatchedCluster;
+import dev.holdfast.operations.state.WatchedQuestions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -195,7 +195,7 @@ final class LiveImagesTest {
                         _ -> true,
                         ViewListener.NONE)) {
             view.refresh();
-            return new WatchedCluster(view, List.of(), UnaryOperator.identity(), err).questions();
+            return new WatchedQuestions(view, List.of(), UnaryOperator.identity(), err).questions();
         }
     }
 }

@@ -33,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
  * be destroyed still must not.
  */
 final class ProofLawTest {
-    private static final Path EXAMPLES = Path.of("../cluster-view/src/test/resources/objects");
+    private static final Path EXAMPLES = Path.of("../../cluster/view/src/test/resources/objects");
 
     private static final Path PORTWORX =
             Path.of("src/test/resources/field/longhorn/made-portworx-storage-down.yaml");

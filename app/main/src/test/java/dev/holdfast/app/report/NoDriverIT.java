@@ -38,7 +38,7 @@ final class NoDriverIT {
         ProcessBuilder builder =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "@../scripts/command.jvm",
+                                "@../../scripts/command.jvm",
                                 "-Xlog:class+load:file=" + classes + ":none",
                                 "-Dlog.level=INFO",
                                 "-cp",
@@ -46,7 +46,7 @@ final class NoDriverIT {
                                 Main.class.getName())
                         .redirectErrorStream(true);
         builder.command().addAll(List.of(command.split(" ", -1)));
-        builder.command().add("--state=../manifests/examples/demo/cluster");
+        builder.command().add("--state=../../manifests/examples/demo/cluster");
         Process process = builder.start();
         // A read from a pipe cannot be interrupted.
         CompletableFuture.delayedExecutor(90, TimeUnit.SECONDS).execute(process::destroyForcibly);

@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** What the demonstration promises to people who follow its text. */
 final class DemoIT {
-    private static final Path DEMO = Path.of("../manifests/examples/demo");
+    private static final Path DEMO = Path.of("../../manifests/examples/demo");
     private static final JsonMapper JSON = new JsonMapper();
 
     private final Running running;
@@ -98,7 +98,7 @@ final class DemoIT {
                         .configuration();
 
         assertThatThrownBy(() ->
-                        ClusterSource.open(
+                        ViewSource.open(
                                 everywhere,
                                 new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
                                 () -> true,
@@ -120,7 +120,7 @@ final class DemoIT {
     @Test
     void aPortThatIsInUseIsNamedWithTheOptionsForAnother() {
         String taken = Integer.toString(running.service().extenderPort());
-        System.setProperty("holdfast.home", "..");
+        System.setProperty("holdfast.home", "../..");
 
         Run run = Run.of("demo", "--probes-port", taken);
 

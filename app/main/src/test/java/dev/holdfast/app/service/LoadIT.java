@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "memory is read from /proc")
 final class LoadIT {
-    private static final Path DEMO = Path.of("../manifests/examples/demo");
+    private static final Path DEMO = Path.of("../../manifests/examples/demo");
 
     /** Good calls before, so that what compiling them takes is not taken for the attack's. */
     private static final int WARM = 6000;
@@ -67,7 +67,7 @@ final class LoadIT {
         ProcessBuilder builder =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "@../scripts/serve.jvm",
+                                "@../../scripts/serve.jvm",
                                 "-cp",
                                 System.getProperty("java.class.path"),
                                 "dev.holdfast.app.Main",

@@ -81,7 +81,7 @@ final class ServerOptionIT {
                         "plan --lose zone=a",
                         "plan db/pay --drain a1 -o json",
                         "plan -n db -f " + candidate,
-                        "plan -f ../manifests/examples/store.yaml --replicas 5 -o yaml")) {
+                        "plan -f ../../manifests/examples/store.yaml --replicas 5 -o yaml")) {
             String[] words = question.split(" ", -1);
             List<String> local = new ArrayList<>(List.of(words));
             local.addAll(List.of("--state", ServedPage.DEMO.toString()));
@@ -200,7 +200,7 @@ final class ServerOptionIT {
         Path store = folder.resolve("store.yaml");
         Files.writeString(
                 store,
-                Files.readString(Path.of("../manifests/examples/store.yaml"))
+                Files.readString(Path.of("../../manifests/examples/store.yaml"))
                         .replace("namespace: db", "namespace: cassandra"));
 
         Run mine = command(folder, "dba", "plan", "-f", store.toString());

@@ -52,8 +52,8 @@ final class StorageEndpointsTest {
                                                     linstor.url().toString())))
                             .configuration();
 
-            ClusterSource source =
-                    ClusterSource.open(
+            ViewSource source =
+                    ViewSource.open(
                             configuration,
                             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
                             () -> true,

@@ -77,7 +77,7 @@ final class TokenAccessIT {
     void theRolesAllowWhatIsAsked() throws IOException, InterruptedException {
         as("admin", "/");
 
-        String roles = Files.readString(Path.of("../manifests/install/holdfast.yaml"));
+        String roles = Files.readString(Path.of("../../manifests/install/holdfast.yaml"));
         assertThat(server.asked())
                 .containsExactly(
                         "POST /apis/authentication.k8s.io/v1/tokenreviews",

@@ -17,10 +17,10 @@ import org.junit.jupiter.api.Test;
 final class WarmUpBodiesTest {
     @Test
     void hooksFindNoMistakeInWhatIsAskedOfThemBeforeTheProcessIsReady() throws Exception {
-        ClusterView view = Dump.read(Path.of("../manifests/examples/demo/cluster")).view();
+        ClusterView view = Dump.read(Path.of("../../manifests/examples/demo/cluster")).view();
         ViewState state = new ViewState.Ready(view);
         List<WarmUp.Rehearsal> rehearsals =
-                AdmissionEndpoints.rehearsals(
+                WebhookWiring.rehearsals(
                         view,
                         () -> state,
                         () -> Schedulers.of("holdfast-scheduler"),

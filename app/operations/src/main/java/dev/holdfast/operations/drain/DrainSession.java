@@ -11,7 +11,7 @@ import dev.holdfast.eviction.members.AcceptedPauses;
 import dev.holdfast.eviction.members.DrainedPods;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.kube.ListRequest;
-import dev.holdfast.operations.ClusterReader;
+import dev.holdfast.operations.QuestionsSource;
 import dev.holdfast.operations.drain.DrainProgress.Event;
 import dev.holdfast.policy.document.Printable;
 import dev.holdfast.view.ClusterView;
@@ -35,7 +35,7 @@ import java.util.function.Predicate;
  * nodes are still cordoned.
  */
 public final class DrainSession {
-    private final ClusterReader reader;
+    private final QuestionsSource reader;
     private final NodeChoice choice;
     private final DrainOptions options;
     private final OutputFormat format;
@@ -45,7 +45,7 @@ public final class DrainSession {
     private final Warnings warnings;
 
     public DrainSession(
-            ClusterReader reader,
+            QuestionsSource reader,
             NodeChoice choice,
             DrainOptions options,
             OutputFormat format,
@@ -107,7 +107,7 @@ public final class DrainSession {
     /** Drains the chosen nodes, and returns when all are done. */
     public void run() throws CommandFailed, Unanswerable {
         DrainListener listener = new DrainListener();
-        ClusterReader.Watched watched = reader.watch(listener, options.consent(), warnings.notes);
+        QuestionsSource.Watched watched = reader.watch(listener, options.consent(), warnings.notes);
         try (CommandView view = watched.view();
                 KubernetesClient client = reader.kubeconfig().client(0)) {
             Questions read = first(watched);
@@ -197,7 +197,7 @@ public final class DrainSession {
     }
 
     /** Reads the cluster without retries, so that the user learns at once if it cannot be read. */
-    private Questions first(ClusterReader.Watched watched) throws CommandFailed {
+    private Questions first(QuestionsSource.Watched watched) throws CommandFailed {
         try {
             watched.view().refresh();
             return watched.unjudged();
@@ -210,7 +210,7 @@ public final class DrainSession {
         }
     }
 
-    private Questions asked(ClusterReader.Watched watched, Predicate<PodState> about)
+    private Questions asked(QuestionsSource.Watched watched, Predicate<PodState> about)
             throws CommandFailed {
         try {
             return reader.asked(watched.questions(), about, warnings.notes);

@@ -7,7 +7,7 @@ import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.move.check.MoveDecision.Go;
 import dev.holdfast.move.check.MoveDecision.Way;
-import dev.holdfast.operations.ClusterReader;
+import dev.holdfast.operations.QuestionsSource;
 import dev.holdfast.operations.Terminal;
 import dev.holdfast.view.ClusterView;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
@@ -25,7 +25,7 @@ import java.util.Optional;
  */
 public final class MoveSession implements MoveEnvironment {
     private final KubernetesClient client;
-    private final ClusterReader reader;
+    private final QuestionsSource reader;
     private final PodName name;
     private final boolean yes;
     private final PrintWriter out;
@@ -38,7 +38,7 @@ public final class MoveSession implements MoveEnvironment {
     /** Creates a session for one pod. The client is not closed by this class. */
     public MoveSession(
             KubernetesClient client,
-            ClusterReader reader,
+            QuestionsSource reader,
             PodName name,
             boolean yes,
             PrintWriter out,

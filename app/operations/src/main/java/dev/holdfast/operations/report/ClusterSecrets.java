@@ -1,6 +1,6 @@
 package dev.holdfast.operations.report;
 
-import dev.holdfast.reporters.target.Secrets;
+import dev.holdfast.reporters.targets.Secrets;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

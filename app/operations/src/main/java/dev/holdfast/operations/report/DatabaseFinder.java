@@ -1,6 +1,6 @@
 package dev.holdfast.operations.report;
 
-import dev.holdfast.reporters.target.Target;
+import dev.holdfast.reporters.targets.Target;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

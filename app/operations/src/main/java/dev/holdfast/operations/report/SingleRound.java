@@ -3,7 +3,7 @@ package dev.holdfast.operations.report;
 import dev.holdfast.cluster.live.Kinds;
 import dev.holdfast.kube.ListRequest;
 import dev.holdfast.report.DataReport;
-import dev.holdfast.reporters.target.Target;
+import dev.holdfast.reporters.targets.Target;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;

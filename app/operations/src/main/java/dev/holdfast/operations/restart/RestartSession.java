@@ -10,7 +10,7 @@ import dev.holdfast.eviction.volume.WipedCopies;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.kube.ResourceList;
-import dev.holdfast.operations.ClusterReader;
+import dev.holdfast.operations.QuestionsSource;
 import dev.holdfast.operations.Terminal;
 import dev.holdfast.operations.drain.ApiDrainCluster;
 import dev.holdfast.operations.drain.DrainCluster;
@@ -45,7 +45,7 @@ import java.util.function.Supplier;
  * @param timeout how long each pod may take to come back
  */
 public record RestartSession(
-        ClusterReader reader,
+        QuestionsSource reader,
         KubernetesClient client,
         List<Change> settings,
         Supplier<Optional<String>> absence,
@@ -128,7 +128,7 @@ public record RestartSession(
         DrainProgress progress = new DrainProgress(out, false, Instant::now);
         PatientApi api = new PatientApi(client, timeout, progress);
         DrainListener listener = new DrainListener();
-        ClusterReader.Watched watched = reader.watch(listener, DrainConsent.NONE, warnings.notes);
+        QuestionsSource.Watched watched = reader.watch(listener, DrainConsent.NONE, warnings.notes);
         try (CommandView view = watched.view();
                 RestartLock lock = new RestartLock(api)) {
             // Without retries, so that the user learns at once if the cluster cannot be read.

@@ -57,7 +57,7 @@ public final class DumpObjects {
      * @param policies the policies of {@code --policy}, whose annotations must be kept, too
      */
     public DumpObjects(
-            ClusterState state, List<Preset> presets, List<DataPlacementPolicy> policies) {
+            LoadedQuestions state, List<Preset> presets, List<DataPlacementPolicy> policies) {
         this.dump = state.read();
         this.situation = state.questions().situation();
         this.presets = presets;

@@ -1,8 +1,8 @@
 package dev.holdfast.operations.state;
 
 import dev.holdfast.cluster.DumpFinding;
-import dev.holdfast.cluster.live.ClusterListing;
 import dev.holdfast.cluster.live.Kinds;
+import dev.holdfast.cluster.live.ListedObjects;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.view.ClusterView;
@@ -35,7 +35,7 @@ public record ListFaults(ClusterView view, List<DumpFinding> errors, Map<String,
                                 // Without reports an answer is as good as its evidence says.
                                 .filter(resource -> !resource.equals(Kinds.name(Kinds.REPORT)))
                                 // Only the answers that destroy a copy need that record.
-                                .filter(resource -> !resource.equals(ClusterListing.DRAIN_LEASE))
+                                .filter(resource -> !resource.equals(ListedObjects.DRAIN_LEASE))
                                 .sorted()
                                 .map(resource ->
                                         new Unread(resource, Kinds.needed().contains(resource))))
@@ -71,7 +71,7 @@ public record ListFaults(ClusterView view, List<DumpFinding> errors, Map<String,
         }
         return view.nodeCount() == 0
                 ? Optional.of(
-                        ClusterState.NO_NODES + "check that the context names the right cluster")
+                        LoadedQuestions.NO_NODES + "check that the context names the right cluster")
                 : Optional.empty();
     }
 }

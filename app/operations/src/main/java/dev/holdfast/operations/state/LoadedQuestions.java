@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param settings the settings that presets read; present if the cluster was read for a dump
  * @param unusable why nothing can be judged; empty if something can
  */
-public record ClusterState(
+public record LoadedQuestions(
         Dump read,
         Questions questions,
         Optional<Instant> time,

@@ -2,7 +2,7 @@ package dev.holdfast.operations.state;
 
 import dev.holdfast.cluster.Dump;
 import dev.holdfast.cluster.StorageServers;
-import dev.holdfast.cluster.live.ClusterListing;
+import dev.holdfast.cluster.live.ListedObjects;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.dryrun.situation.NamespaceScope;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * @param forDump whether the objects themselves are kept, for {@code holdfast dump}
  * @param progress is told of each object
  */
-public record ClusterLister(
+public record ObjectLister(
         KubernetesClient client,
         List<Preset> presets,
         List<StorageProfile> profiles,
@@ -40,7 +40,7 @@ public record ClusterLister(
         boolean forDump,
         Consumer<ApiResource> progress) {
     /** The result of {@link #list}, and what the caller should warn of. */
-    public record Listed(ClusterState state, ListFaults faults, List<String> namespaces) {}
+    public record Listed(LoadedQuestions state, ListFaults faults, List<String> namespaces) {}
 
     /**
      * Lists the objects that Holdfast's rules and presets read. Only a database's settings tell
@@ -72,7 +72,7 @@ public record ClusterLister(
                         listed.state.questions().situation().resources())
                 .stream()
                 .filter(other -> !listed.namespaces.contains(other))
-                .filter(other -> ClusterListing.hasPods(client, other));
+                .filter(other -> ListedObjects.hasPods(client, other));
     }
 
     /**
@@ -81,10 +81,9 @@ public record ClusterLister(
      * @param namespaces the asked namespaces, and those that their databases depend on
      */
     private Listed list(List<String> asked, List<String> namespaces) {
-        ClusterListing listing =
+        ListedObjects listing =
                 ListRequest.againIfExpired(() ->
-                        ClusterListing.of(
-                                client, namespaces, profiles, servers, forDump, progress));
+                        ListedObjects.of(client, namespaces, profiles, servers, forDump, progress));
         Instant now = Instant.now();
         Dump read = listing.read();
         ListFaults faults = new ListFaults(read.view(), read.errors(), listing.refused());
@@ -96,7 +95,7 @@ public record ClusterLister(
                         .resources();
         DisruptionBudgets budgets =
                 ListRequest.againIfExpired(() ->
-                        ClusterListing.budgets(
+                        ListedObjects.budgets(
                                 client,
                                 asked.isEmpty() ? List.of("") : asked,
                                 budget -> resources.found().put(ObjectId.of(budget), budget)));
@@ -104,8 +103,8 @@ public record ClusterLister(
                 forDump
                         ? Optional.of(new ReadSettings(read.view(), presets, resources))
                         : Optional.empty();
-        ObservedCluster observed =
-                new ObservedCluster(
+        SituationInputs observed =
+                new SituationInputs(
                         withUnread(listing),
                         resources,
                         now,
@@ -114,7 +113,7 @@ public record ClusterLister(
                         budgets,
                         asked.isEmpty() ? NamespaceScope.ALL : NamespaceScope.askedFor(asked));
         return new Listed(
-                new ClusterState(
+                new LoadedQuestions(
                         read,
                         observed.questions(presets, UnaryOperator.identity()),
                         Optional.of(now),
@@ -128,9 +127,9 @@ public record ClusterLister(
      * Returns the view with what is known about the reads of storage systems and of the drain's
      * Lease. Only answers that destroy copies of volumes depend on those.
      */
-    private static ClusterView withUnread(ClusterListing listing) {
+    private static ClusterView withUnread(ListedObjects listing) {
         ClusterView view = listing.read().view().applyAll(listing.additions());
-        return listing.refused().containsKey(ClusterListing.DRAIN_LEASE)
+        return listing.refused().containsKey(ListedObjects.DRAIN_LEASE)
                 ? view.apply(WipedCopies.UNREAD)
                 : view;
     }

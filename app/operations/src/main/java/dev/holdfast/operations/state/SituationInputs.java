@@ -26,7 +26,7 @@ import java.util.function.UnaryOperator;
  * @param unread the objects that could not be read
  * @param coverage the namespaces that answers are about
  */
-public record ObservedCluster(
+public record SituationInputs(
         ClusterView view,
         PresetResources resources,
         Instant time,

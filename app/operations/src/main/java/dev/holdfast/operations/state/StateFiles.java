@@ -55,7 +55,7 @@ public final class StateFiles {
      * @param forDump whether the objects themselves are kept, for {@code holdfast dump}
      * @throws CommandFailed when one of these paths itself cannot be read
      */
-    public static ClusterState state(
+    public static LoadedQuestions state(
             List<Path> files,
             Set<String> wanted,
             List<Preset> presets,
@@ -75,8 +75,8 @@ public final class StateFiles {
             throw new CommandFailed(ExitCode.DATA, e.getMessage());
         }
         warn(read, err);
-        ObservedCluster observed = observed(read, wanted, presets, Instant.now());
-        return new ClusterState(
+        SituationInputs observed = observed(read, wanted, presets, Instant.now());
+        return new LoadedQuestions(
                 read,
                 observed.questions(presets, UnaryOperator.identity()),
                 read.newest(),
@@ -91,13 +91,13 @@ public final class StateFiles {
      *
      * @param otherwise the time to judge at if no object has a timestamp
      */
-    public static ObservedCluster observed(
+    public static SituationInputs observed(
             Dump read, Set<String> wanted, List<Preset> presets, Instant otherwise) {
         OperatorResources resources = OperatorResources.of(read);
         List<Unread> unread = unread(read, wanted);
         unread.addAll(withoutPods(read, unread));
         read.infos().forEach(info -> unread.addAll(unread(info, read, presets, resources)));
-        return new ObservedCluster(
+        return new SituationInputs(
                 read.view(),
                 resources,
                 read.newest().orElse(otherwise),
@@ -213,10 +213,10 @@ public final class StateFiles {
                         .limit(1)
                         .toList();
         return Optional.of(
-                ClusterState.NO_NODES
+                LoadedQuestions.NO_NODES
                         + String.join("", causes)
                         + (causes.isEmpty()
-                                ? ClusterState.HOW_TO_GET_ONE
+                                ? LoadedQuestions.HOW_TO_GET_ONE
                                 : "save the output of kubectl get nodes -o yaml, and name that file, too"));
     }
 

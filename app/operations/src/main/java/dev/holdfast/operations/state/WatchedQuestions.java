@@ -9,7 +9,7 @@ import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.kube.ResourceList;
-import dev.holdfast.operations.ClusterReader;
+import dev.holdfast.operations.QuestionsSource;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
@@ -27,9 +27,9 @@ import java.util.function.UnaryOperator;
  *
  * @param options applies the command's options, such as {@code --policy}
  */
-public record WatchedCluster(
+public record WatchedQuestions(
         CommandView view, List<Preset> presets, UnaryOperator<Situation> options, PrintWriter err)
-        implements ClusterReader.Watched {
+        implements QuestionsSource.Watched {
     @Override
     public Questions questions() throws CommandFailed {
         return observed(view.diskImages()).questions(presets, options);
@@ -45,7 +45,7 @@ public record WatchedCluster(
      *
      * @param listed facts that no watch delivers
      */
-    private ObservedCluster observed(List<ListedFact> listed) throws CommandFailed {
+    private SituationInputs observed(List<ListedFact> listed) throws CommandFailed {
         DisruptionBudgets budgets = budgets();
         ClusterView seen = view.view();
         ListFaults faults = new ListFaults(seen, view.unreadable(), view.refused());
@@ -54,7 +54,7 @@ public record WatchedCluster(
         if (unusable.isPresent()) {
             throw new CommandFailed(ExitCode.CANNOT_TELL, unusable.get());
         }
-        return new ObservedCluster(
+        return new SituationInputs(
                 listed.isEmpty() ? seen : seen.apply(new Change.ListedPut(listed)),
                 new ResourceLister(view::objects, true).resources(),
                 Instant.now(),

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.format.PresetResources;
-import dev.holdfast.reporters.target.DatabaseAccess;
-import dev.holdfast.reporters.target.Target;
+import dev.holdfast.reporters.targets.DatabaseAccess;
+import dev.holdfast.reporters.targets.Target;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -31,7 +31,7 @@ class InstancesKT {
     @Test
     void instancesLeaveOneNodeThenOneZoneThenADeadNode() {
         String first = cluster.addNodes("a", 1).getFirst();
-        cluster.kubectl("apply", "-k", "../manifests/install").orThrow();
+        cluster.kubectl("apply", "-k", "../../manifests/install").orThrow();
         var kubeconfig = cluster.kubeconfigFor("system:serviceaccount:holdfast:holdfast");
         try (KubernetesClient client =
                         ClusterClient.of(Config.fromKubeconfig(kubeconfig.toFile()));

@@ -56,7 +56,7 @@ public abstract class RunningLeader {
 
     @BeforeAll
     protected void start(@TempDir Path directory) throws IOException, GeneralSecurityException {
-        cluster.kubectl("apply", "-k", "../manifests/install").orThrow();
+        cluster.kubectl("apply", "-k", "../../manifests/install").orThrow();
         PemFiles pem = PemFiles.make(directory, "hooks");
         authority = Files.readString(pem.certificate());
         hooks = AllowingHooks.serve(cluster.hostAddress(), pem, KEY, called);

@@ -245,8 +245,8 @@ public final class CommandView implements AutoCloseable {
     }
 
     /**
-     * As {@link ClusterListing#refused}. Answers do without CSINodes, CSIDrivers, a storage
-     * system's settings, and the objects of a storage system that has no PersistentVolume.
+     * As {@link ListedObjects#refused}. Answers do without CSINodes, CSIDrivers, a storage system's
+     * settings, and the objects of a storage system that has no PersistentVolume.
      */
     public Map<String, String> refused() {
         Map<String, String> refused = new TreeMap<>();

@@ -52,7 +52,7 @@ import tools.jackson.databind.json.JsonMapper;
  *     VolumeState#unread stand-ins} for storage systems that they may not list, and that Longhorn's
  *     backing images were listed, even if there are none
  */
-public record ClusterListing(
+public record ListedObjects(
         Dump read, Map<String, String> refused, List<String> namespaces, List<Change> additions) {
 
     /** Its key in {@link #refused}. */
@@ -70,7 +70,7 @@ public record ClusterListing(
      * @param progress is told of each object
      * @throws KubernetesClientException when the API server cannot be reached, or fails
      */
-    public static ClusterListing of(
+    public static ListedObjects of(
             KubernetesClient client,
             List<String> asked,
             List<StorageProfile> profiles,
@@ -91,7 +91,7 @@ public record ClusterListing(
                                 Dump.MAX_BYTES,
                                 copies,
                                 servers));
-        return new ClusterListing(
+        return new ListedObjects(
                 read, Map.copyOf(refused), List.copyOf(namespaces), List.copyOf(additions));
     }
 

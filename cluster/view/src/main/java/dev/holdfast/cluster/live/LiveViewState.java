@@ -12,14 +12,14 @@ import java.util.Optional;
  * What may be believed of a {@link LiveView} now. It exists before the watch starts, so the
  * listener of the watch can be given it. Safe for use by many threads.
  */
-public final class LiveCluster {
+public final class LiveViewState {
     private static final String NOT_STARTED = "the watch of the cluster has not started";
 
     private final LiveOptions options;
     private volatile Optional<LiveView> started = Optional.empty();
 
     /** Watches nothing yet. */
-    public LiveCluster(LiveOptions options) {
+    public LiveViewState(LiveOptions options) {
         this.options = options;
     }
 
@@ -32,7 +32,7 @@ public final class LiveCluster {
 
     /** The view if it is complete and not too old; else why it is not. */
     public ViewState state() {
-        return started.map(LiveCluster::state)
+        return started.map(LiveViewState::state)
                 .orElseGet(() -> new ViewState.Incomplete(NOT_STARTED));
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
 
 /** The objects that tests of the watched view apply. */
 final class LiveObjects {
-    static final Path CRD = Path.of("../manifests/crd/dataplacementpolicies.holdfast.dev.yaml");
+    static final Path CRD = Path.of("../../manifests/crd/dataplacementpolicies.holdfast.dev.yaml");
     private static final Path LONGHORN = Path.of("src/test/resources/crds/longhorn.yaml");
 
     private LiveObjects() {}

@@ -97,7 +97,7 @@ class LiveViewKT {
     void reportsAreWatchedFromWhenTheirDefinitionIsInstalled() throws IOException {
         String namespace = cluster.namespace();
         String report =
-                Files.readString(Path.of("../manifests/examples/reports/kafka.yaml"))
+                Files.readString(Path.of("../../manifests/examples/reports/kafka.yaml"))
                         .replace("namespace: db", "namespace: " + namespace);
         try (LiveView live = ready()) {
             cluster.applyCrd(Files.readString(CRD.resolveSibling("datareports.holdfast.dev.yaml")));
@@ -110,7 +110,7 @@ class LiveViewKT {
                         .isEqualTo(live.view().report(namespace, "bus"));
             }
             assertThat(
-                            ClusterListing.of(
+                            ListedObjects.of(
                                             cluster.client(),
                                             List.of(namespace),
                                             List.of(),

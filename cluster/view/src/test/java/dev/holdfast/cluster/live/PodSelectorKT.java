@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ControlPlane(scheduler = Scheduler.MANUAL, shared = true)
 class PodSelectorKT {
     private static final Path CRD =
-            Path.of("../manifests/crd/dataplacementpolicies.holdfast.dev.yaml");
+            Path.of("../../manifests/crd/dataplacementpolicies.holdfast.dev.yaml");
     private static final String LABEL = "example.org/database";
     private static final int OTHERS = 100;
 

@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ControlPlane(scheduler = Scheduler.MANUAL, shared = true)
 class StorageProfilesKT {
     private static final Path POLICY =
-            Path.of("../manifests/crd/dataplacementpolicies.holdfast.dev.yaml");
+            Path.of("../../manifests/crd/dataplacementpolicies.holdfast.dev.yaml");
 
     private final Cluster cluster;
     @TempDir private Path folder;

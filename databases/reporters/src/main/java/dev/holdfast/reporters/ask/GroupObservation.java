@@ -1,7 +1,7 @@
 package dev.holdfast.reporters.ask;
 
 import dev.holdfast.report.Group;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

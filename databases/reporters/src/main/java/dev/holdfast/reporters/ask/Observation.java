@@ -1,6 +1,6 @@
 package dev.holdfast.reporters.ask;
 
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;

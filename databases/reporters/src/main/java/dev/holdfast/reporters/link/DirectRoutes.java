@@ -2,8 +2,8 @@ package dev.holdfast.reporters.link;
 
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
-import dev.holdfast.reporters.target.Pod;
-import dev.holdfast.reporters.target.PodRoutes;
+import dev.holdfast.reporters.targets.Pod;
+import dev.holdfast.reporters.targets.PodRoutes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,7 +1,7 @@
 package dev.holdfast.reporters.link;
 
-import dev.holdfast.reporters.target.Pod;
-import dev.holdfast.reporters.target.Target;
+import dev.holdfast.reporters.targets.Pod;
+import dev.holdfast.reporters.targets.Target;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.holdfast.reporters.link;
 
 import dev.holdfast.reporters.ask.Unanswered;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;

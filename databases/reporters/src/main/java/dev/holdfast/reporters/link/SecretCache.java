@@ -1,7 +1,7 @@
 package dev.holdfast.reporters.link;
 
 import dev.holdfast.reporters.ask.Unanswered;
-import dev.holdfast.reporters.target.Secrets;
+import dev.holdfast.reporters.targets.Secrets;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

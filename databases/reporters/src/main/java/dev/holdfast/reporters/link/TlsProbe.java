@@ -2,7 +2,7 @@ package dev.holdfast.reporters.link;
 
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reporters.ask.Unanswered;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;

@@ -2,7 +2,7 @@ package dev.holdfast.reporters.run;
 
 import dev.holdfast.report.DataReport;
 import dev.holdfast.reporters.ask.Reporter;
-import dev.holdfast.reporters.target.Target;
+import dev.holdfast.reporters.targets.Target;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Duration;

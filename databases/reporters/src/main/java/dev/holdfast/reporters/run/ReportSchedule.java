@@ -3,7 +3,7 @@ package dev.holdfast.reporters.run;
 import dev.holdfast.report.DataReport;
 import dev.holdfast.reporters.ask.Reporter;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
-import dev.holdfast.reporters.target.Target;
+import dev.holdfast.reporters.targets.Target;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,7 +4,7 @@ import dev.holdfast.report.Group;
 import dev.holdfast.report.Member;
 import dev.holdfast.report.ReportDocument;
 import dev.holdfast.report.ReportSpec;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

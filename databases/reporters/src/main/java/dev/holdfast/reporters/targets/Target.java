@@ -1,4 +1,4 @@
-package dev.holdfast.reporters.target;
+package dev.holdfast.reporters.targets;
 
 import java.util.List;
 import java.util.Optional;

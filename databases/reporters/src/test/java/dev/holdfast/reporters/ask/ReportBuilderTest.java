@@ -7,7 +7,7 @@ import dev.holdfast.report.Member;
 import dev.holdfast.report.ReportDocument;
 import dev.holdfast.report.ReportSpec;
 import dev.holdfast.reporters.Recorded;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;

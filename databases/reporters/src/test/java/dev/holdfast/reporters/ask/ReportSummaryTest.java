@@ -11,7 +11,7 @@ import dev.holdfast.report.Group;
 import dev.holdfast.report.ReportDocument;
 import dev.holdfast.report.ReportSpec;
 import dev.holdfast.reporters.Recorded;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import dev.holdfast.testkit.Answers;
 import dev.holdfast.testkit.Effort;
 import dev.holdfast.testkit.SmallCluster;

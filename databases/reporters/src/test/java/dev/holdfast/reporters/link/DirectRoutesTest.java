@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.reporters.Recorded;
 import dev.holdfast.reporters.ask.Unanswered;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

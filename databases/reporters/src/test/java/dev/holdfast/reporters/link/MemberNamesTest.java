@@ -3,7 +3,7 @@ package dev.holdfast.reporters.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.reporters.Recorded;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Assumptions;
 
-/** Finds the servers that {@code test-harness/servers/install} installs. */
+/** Finds the servers that {@code testing/harness/servers/install} installs. */
 public final class Installed {
     /** {@code ./verify --full} sets it, since a skipped test proves nothing. */
     private static final String REQUIRED = "holdfast.servers.required";
 
-    private static final Path SCRIPT = Path.of("../test-harness/servers/install");
+    private static final Path SCRIPT = Path.of("../../testing/harness/servers/install");
     private static final Map<String, Attempt> ATTEMPTS = new ConcurrentHashMap<>();
 
     private Installed() {}

@@ -2,9 +2,9 @@ package dev.holdfast.reporters.real;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.reporters.target.DatabaseAccess;
-import dev.holdfast.reporters.target.Pod;
-import dev.holdfast.reporters.target.Target;
+import dev.holdfast.reporters.targets.DatabaseAccess;
+import dev.holdfast.reporters.targets.Pod;
+import dev.holdfast.reporters.targets.Target;
 import dev.holdfast.testkit.SmallCluster;
 import java.util.Collection;
 import java.util.HashSet;

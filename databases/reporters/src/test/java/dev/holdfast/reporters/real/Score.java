@@ -14,7 +14,7 @@ import java.util.UUID;
 
 /**
  * Compares answers with the truth. Each scenario is a row in {@code target/databases}, and {@code
- * test-harness/servers/score} adds them up.
+ * testing/harness/servers/score} adds them up.
  */
 public final class Score {
     private final Path folder;

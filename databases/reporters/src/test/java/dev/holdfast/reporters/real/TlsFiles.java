@@ -2,7 +2,7 @@ package dev.holdfast.reporters.real;
 
 import dev.holdfast.harness.Certificates;
 import dev.holdfast.harness.Credential;
-import dev.holdfast.reporters.target.DatabaseAccess;
+import dev.holdfast.reporters.targets.DatabaseAccess;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.holdfast.reporters.real;
 
 import dev.holdfast.report.ReportSpec;
-import dev.holdfast.reporters.target.DatabaseAccess;
+import dev.holdfast.reporters.targets.DatabaseAccess;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;

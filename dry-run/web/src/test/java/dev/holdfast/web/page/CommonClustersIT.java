@@ -24,7 +24,8 @@ import tools.jackson.databind.JsonNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class CommonClustersIT {
     private static final Path PICTURES = Path.of("target/page");
-    private static final Path RECORDED = Path.of("../app/src/test/resources/field/longhorn");
+    private static final Path RECORDED =
+            Path.of("../../app/main/src/test/resources/field/longhorn");
     private static final String ETCD =
             "app.kubernetes.io/name: etcd, app.kubernetes.io/instance: kv";
 

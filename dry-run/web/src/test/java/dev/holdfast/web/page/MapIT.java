@@ -122,7 +122,7 @@ final class MapIT {
 
     @Test
     void theFormMarksNewAndMovedPodsWhereTheEndpointPutsThem() throws Exception {
-        String manifest = Files.readString(Path.of("../manifests/examples/store.yaml"));
+        String manifest = Files.readString(Path.of("../../manifests/examples/store.yaml"));
         submit(manifest, "lose", "");
         browser.picture(PICTURES.resolve("try-answer.png"));
 
@@ -223,7 +223,7 @@ final class MapIT {
 
     @Test
     void aManifestWithADrainAlsoShowsTheDatabasesThatRunThere() throws Exception {
-        submit(Files.readString(Path.of("../manifests/examples/store.yaml")), "drain", "a1");
+        submit(Files.readString(Path.of("../../manifests/examples/store.yaml")), "drain", "a1");
         browser.picture(PICTURES.resolve("try-drain.png"));
 
         assertThat(each(".verdict", "it.id + ' ' + it.className"))
@@ -238,7 +238,7 @@ final class MapIT {
     @Test
     void probablyLooksDifferentFromYes() throws Exception {
         submit(
-                Files.readString(Path.of("../manifests/examples/store.yaml"))
+                Files.readString(Path.of("../../manifests/examples/store.yaml"))
                                 .replace("Enforce", "Warn")
                                 .replace("storageClassName: longhorn", "storageClassName: disk")
                         + "---\n{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: disk}, provisioner: rancher.io/local-path, volumeBindingMode: WaitForFirstConsumer}",

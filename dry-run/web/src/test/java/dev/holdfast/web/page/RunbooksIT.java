@@ -22,7 +22,7 @@ final class RunbooksIT {
     @Test
     void anAlertHasItsPage() throws IOException, InterruptedException {
         assertThat(page.ask("/runbook?alert=HoldfastDataAtRisk", "").body())
-                .isEqualTo(Files.readString(Path.of("../docs/alerts/HoldfastDataAtRisk.md")));
+                .isEqualTo(Files.readString(Path.of("../../docs/alerts/HoldfastDataAtRisk.md")));
     }
 
     @Test

@@ -32,7 +32,7 @@ final class TryAccessIT {
     private final String form =
             "manifest="
                     + URLEncoder.encode(
-                            Files.readString(Path.of("../manifests/examples/store.yaml")),
+                            Files.readString(Path.of("../../manifests/examples/store.yaml")),
                             StandardCharsets.UTF_8);
 
     TryAccessIT() throws Exception {}

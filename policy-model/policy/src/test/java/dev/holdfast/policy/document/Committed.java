@@ -11,7 +11,7 @@ import java.nio.file.Path;
  * them again.
  */
 public final class Committed {
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 
     private Committed() {}
 
@@ -28,7 +28,7 @@ public final class Committed {
             Files.writeString(path, content);
         }
         assertThat(path)
-                .as("run the tests of policy-model with -Dholdfast.regenerate=true to write it")
+                .as("run the tests of this module with -Dholdfast.regenerate=true to write it")
                 .exists();
         assertThat(Files.readString(path))
                 .as("%s differs from the code; -Dholdfast.regenerate=true writes it again", file)

@@ -1,7 +1,5 @@
 package dev.holdfast.policy.document;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.holdfast.policy.DataPlacementPolicy;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,7 +15,8 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 /** Documents as tests write them: YAML text, or files under {@code policies} in the resources. */
 public final class Documents {
     private static final YAMLMapper YAML = new YAMLMapper();
-    private static final Path FOLDER = Path.of("src/test/resources/policies");
+    private static final Path FOLDER =
+            Committed.path("policy-model/policy/src/test/resources/policies");
 
     private Documents() {}
 
@@ -55,8 +54,7 @@ public final class Documents {
 
     /** One policy file as a tree. */
     public static Map<String, Object> file(String name) {
-        String resource = "/policies/" + name + ".yaml";
-        try (InputStream in = requireNonNull(Documents.class.getResourceAsStream(resource))) {
+        try (InputStream in = Files.newInputStream(FOLDER.resolve(name + ".yaml"))) {
             return YAML.readValue(in, new TypeReference<>() {});
         } catch (IOException e) {
             throw new UncheckedIOException(e);

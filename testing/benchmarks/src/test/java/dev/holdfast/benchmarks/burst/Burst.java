@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Many members are created at once under an installed Holdfast. Not a test: no build runs it but
- * {@code benchmarks/burst}.
+ * {@code testing/benchmarks/burst}.
  */
 @ControlPlane(nodeMonitorGracePeriodSeconds = 120)
 @Timeout(value = 3, unit = TimeUnit.HOURS)
@@ -33,7 +33,7 @@ class Burst {
 
     /** The JVM sizes its heap by the container's limit, which a process here does not have. */
     private static final List<String> IMAGE =
-            List.of("env", "JDK_JAVA_OPTIONS=-XX:MaxRAM=512m", "../target/image/bin/holdfast");
+            List.of("env", "JDK_JAVA_OPTIONS=-XX:MaxRAM=512m", "../../target/image/bin/holdfast");
 
     private final Cluster cluster;
     private final List<LocalPod> holdfast;
@@ -42,7 +42,7 @@ class Burst {
         this.cluster = cluster;
         NodeSpec nodes = NodeSpec.of(NODES_IN_A_ZONE).allocatable("pods", "10000");
         List.of("a", "b", "c").forEach(zone -> cluster.addNodes(nodes.inZone(zone)));
-        cluster.kubectl("apply", "-k", "../manifests/install").orThrow();
+        cluster.kubectl("apply", "-k", "../../manifests/install").orThrow();
         this.holdfast = cluster.runDeployment("holdfast", "holdfast", IMAGE);
     }
 

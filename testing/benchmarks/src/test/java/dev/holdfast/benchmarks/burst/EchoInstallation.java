@@ -75,7 +75,7 @@ final class EchoInstallation implements AutoCloseable {
                 new ArrayList<>(
                         List.of(
                                 ProcessHandle.current().info().command().orElseThrow(),
-                                "@../scripts/serve.jvm",
+                                "@../../scripts/serve.jvm",
                                 "-cp",
                                 System.getProperty("java.class.path"),
                                 Echo.class.getName(),

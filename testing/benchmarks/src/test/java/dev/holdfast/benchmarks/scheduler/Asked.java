@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
  * just started is busy with compiling itself.
  */
 final class Asked implements AutoCloseable {
-    private static final Path HOLDFAST = Path.of("..", "holdfast").toAbsolutePath().normalize();
+    private static final Path HOLDFAST = Path.of("../..", "holdfast").toAbsolutePath().normalize();
     private static final long LIMIT_NANOS = Duration.ofSeconds(90).toNanos();
 
     private static final String READY = "/readyz";

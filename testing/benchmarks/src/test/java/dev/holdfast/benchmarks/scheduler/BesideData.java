@@ -30,8 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * How many single pods start beside a copy of their volume, and how fast, for {@code
- * benchmarks/locality}. Not a test. Round 0 is for JVMs to compile themselves, and counts for no
- * median.
+ * testing/benchmarks/locality}. Not a test. Round 0 is for JVMs to compile themselves, and counts
+ * for no median.
  */
 @ControlPlane(scheduler = Scheduler.MANUAL, nodeMonitorGracePeriodSeconds = 300)
 @Timeout(value = 1, unit = TimeUnit.HOURS)
@@ -73,7 +73,7 @@ final class BesideData {
     void shareAndRate(@TempDir Path folder) throws IOException {
         cluster.applyCrd(
                 Files.readString(
-                        Path.of("../manifests/crd/dataplacementpolicies.holdfast.dev.yaml")));
+                        Path.of("../../manifests/crd/dataplacementpolicies.holdfast.dev.yaml")));
         cluster.kubectl("label", "namespace", crowd.namespace(), "holdfast.dev/locality=Preferred")
                 .orThrow();
         createVolumes();

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * How many pods start beside a copy where siblings wait, or the copies have just changed, for
- * {@code benchmarks/locality}. Not a test. A mock of LINSTOR lists the copies, and sends no event.
+ * {@code testing/benchmarks/locality}. Not a test. A mock of LINSTOR lists the copies, and sends no
+ * event.
  */
 @ControlPlane(scheduler = Scheduler.MANUAL, nodeMonitorGracePeriodSeconds = 300)
 @Timeout(value = 1, unit = TimeUnit.HOURS)
@@ -53,7 +54,7 @@ final class HardCases {
     void shares(@TempDir Path folder) throws IOException, InterruptedException {
         cluster.applyCrd(
                 Files.readString(
-                        Path.of("../manifests/crd/dataplacementpolicies.holdfast.dev.yaml")));
+                        Path.of("../../manifests/crd/dataplacementpolicies.holdfast.dev.yaml")));
         cluster.kubectl("label", "namespace", namespace, "holdfast.dev/locality=Preferred")
                 .orThrow();
         try (linstor;

@@ -24,9 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Pods per second of a real kube-scheduler over simulated nodes, by {@link Arm}. Not a test: it
  * asserts only that every pod was bound, and no build runs it but {@code
- * benchmarks/scheduler-throughput}. Numbers compare within one run: the arms are shuffled in every
- * round. Round 0, with more pods where extenders are asked, is for JVMs to compile themselves; it
- * is kept in the raw data and counts for no median.
+ * testing/benchmarks/scheduler-throughput}. Numbers compare within one run: the arms are shuffled
+ * in every round. Round 0, with more pods where extenders are asked, is for JVMs to compile
+ * themselves; it is kept in the raw data and counts for no median.
  */
 @ControlPlane(scheduler = Scheduler.MANUAL, nodeMonitorGracePeriodSeconds = 300)
 @Timeout(value = 3, unit = TimeUnit.HOURS)
@@ -38,7 +38,7 @@ class SchedulerThroughput {
     private static final int ROUNDS = Integer.getInteger("holdfast.benchmark.rounds", 3);
     private static final Duration LIMIT = Duration.ofMinutes(10);
     private static final Path CRD =
-            Path.of("../manifests/crd/dataplacementpolicies.holdfast.dev.yaml");
+            Path.of("../../manifests/crd/dataplacementpolicies.holdfast.dev.yaml");
     private static final int BATCH = 250;
 
     @TempDir private Path folder;

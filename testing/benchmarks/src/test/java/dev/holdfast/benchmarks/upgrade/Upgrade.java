@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * All nodes restart: by kubectl under budgets, and by an installed Holdfast with these budgets and
- * without. Not a test: no build runs it but {@code benchmarks/upgrade}.
+ * without. Not a test: no build runs it but {@code testing/benchmarks/upgrade}.
  */
 @ControlPlane(nodeMonitorGracePeriodSeconds = 50)
 @Timeout(value = 3, unit = TimeUnit.HOURS)
@@ -30,7 +30,7 @@ class Upgrade {
     private static final Duration STEP = Databases.STOP.plus(REBOOT).plus(READY_AFTER);
     private static final Duration LIMIT = STEP.plusSeconds(30);
     private static final String HOLDFAST =
-            System.getProperty("holdfast.benchmark.command", "../target/image/bin/holdfast");
+            System.getProperty("holdfast.benchmark.command", "../../target/image/bin/holdfast");
 
     private final Cluster cluster;
     private final SortedMap<String, List<String>> nodes = new TreeMap<>();
@@ -59,7 +59,7 @@ class Upgrade {
                                 READY_AFTER.toSeconds()));
         print("arm             seconds  members  most nodes down  most members down  faults");
         double kubectl = median(this::underBudgets);
-        cluster.kubectl("apply", "-k", "../manifests/install").orThrow();
+        cluster.kubectl("apply", "-k", "../../manifests/install").orThrow();
         // The JVM sizes its heap by the container's limit, which a process here does not have.
         cluster.runDeployment(
                 "holdfast",

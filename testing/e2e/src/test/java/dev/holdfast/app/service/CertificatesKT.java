@@ -234,7 +234,7 @@ class CertificatesKT {
     void kubeSchedulerCallsWithTheCertificateThatTheLeaderKeepsForIt() throws Exception {
         cluster.applyCrd(
                 Files.readString(
-                        Path.of("../manifests/crd/dataplacementpolicies.holdfast.dev.yaml")));
+                        Path.of("../../manifests/crd/dataplacementpolicies.holdfast.dev.yaml")));
         Configuration configuration =
                 Running.settingsFor(cluster.kubeconfig())
                         .with("leader.namespace", namespace)

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.app.Main;
 import dev.holdfast.app.Run;
 import dev.holdfast.cluster.StorageServers;
-import dev.holdfast.cluster.live.ClusterListing;
+import dev.holdfast.cluster.live.ListedObjects;
 import dev.holdfast.e2e.fixture.Terminal;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.harness.Cluster;
@@ -401,8 +401,8 @@ final class RunningClusterKT {
         cluster.kubectl("apply", "-f", objects.toString()).orThrow();
         try {
 
-            ClusterListing listing =
-                    ClusterListing.of(
+            ListedObjects listing =
+                    ListedObjects.of(
                             cluster.client(),
                             List.of("kube-public"),
                             List.of(),

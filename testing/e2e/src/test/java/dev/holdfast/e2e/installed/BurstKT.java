@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Many members of one policy wait for a node at the same moment, as after a restore or the loss of
- * a node pool. {@code benchmarks/burst} tells how long that takes.
+ * a node pool. {@code testing/benchmarks/burst} tells how long that takes.
  */
 @SharedInstallation
 class BurstKT {

@@ -98,7 +98,7 @@ final class DrainAccessKT extends DrainFixture {
         Path user =
                 userWith(
                         "watcher",
-                        Files.readString(Path.of("../docs/reference/drain.md"))
+                        Files.readString(Path.of("../../docs/reference/drain.md"))
                                 .split("```yaml\n", 2)[1]
                                 .split("```", 2)[0]);
         grantLease("watcher");
@@ -187,7 +187,7 @@ final class DrainAccessKT extends DrainFixture {
         String namespace = holdfast.namespaceWithRole(Holdfast.ONE_EACH);
         running(holdfast.members(namespace, 3).parallel(), namespace, 3);
         String node = cluster.in(namespace).pod("db-0").getSpec().getNodeName();
-        String manual = Files.readString(Path.of("../docs/how-to/upgrade-nodes.md"));
+        String manual = Files.readString(Path.of("../../docs/how-to/upgrade-nodes.md"));
         cluster.apply(manual.split("```yaml\n", -1)[2].split("```", 2)[0]);
         // The job's own pod is on the node, with all of its disk.
         cluster.in(namespace)

@@ -445,7 +445,7 @@ final class LonghornKT {
         String namespace = start(SINGLE, 1);
         awaitCopies(longhorn, namespace, 3);
         Terminal terminal = withRecipe(work, cluster.kubeconfig());
-        Path release = terminal.installed("test-harness/binaries/old-holdfast");
+        Path release = terminal.installed("testing/harness/binaries/old-holdfast");
         longhorn.rebuilds(false);
         Set<String> wiped = new HashSet<>();
         try (var old =

@@ -133,7 +133,7 @@ final class ReportsKT {
 
     @Test
     void theServicesOfTheExampleFollowAFailoverAndOutliveAStaleReport() {
-        in.kubectl("apply", "-f", "../manifests/examples/routing").orThrow();
+        in.kubectl("apply", "-f", "../../manifests/examples/routing").orThrow();
         holdfast.awaitPolicies(namespace);
         holdfast.startThreeMembers(namespace);
         Map<String, String> zones = Outages.zones(cluster, namespace);

@@ -90,7 +90,7 @@ class RealPostgresKT {
         this.cluster = cluster;
         this.terminal = Terminal.ofDeveloper(folder);
         this.operator = CloudNativePg.forCluster(cluster);
-        this.server = terminal.installed("test-harness/servers/install", "postgres");
+        this.server = terminal.installed("testing/harness/servers/install", "postgres");
         // Its programs run only at the path that they were installed to.
         cluster.images().add(IMAGE, server, server.toString(), "postgres");
         cluster.addStorageClass("local");

@@ -70,7 +70,7 @@ final class AlertsIT {
 
     private Object[] template(String value) {
         return new Object[] {
-            terminal.installed("test-harness/helm/build"),
+            terminal.installed("testing/harness/helm/build"),
             "template",
             CHART,
             "--namespace=holdfast",

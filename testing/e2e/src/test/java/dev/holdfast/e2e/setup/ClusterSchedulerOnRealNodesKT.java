@@ -79,7 +79,7 @@ class ClusterSchedulerOnRealNodesKT {
                                 + ofKubeadm()
                                 + "---\napiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\nlocalAPIEndpoint: {advertiseAddress: 192.0.2.1}\n");
         Path kubeadm =
-                terminal.installed("test-harness/binaries/old-kubernetes").resolve("kubeadm");
+                terminal.installed("testing/harness/binaries/old-kubernetes").resolve("kubeadm");
 
         assertThat(terminal.succeed(kubeadm, "config", "validate", "--config", file))
                 .startsWith("ok");

@@ -29,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
         scheduler = Scheduler.DEFAULT,
         nodeMonitorGracePeriodSeconds = 300,
         apiServerFlags = {
-            "--audit-policy-file=../benchmarks/src/test/resources/audit.yaml",
+            "--audit-policy-file=../../testing/benchmarks/src/test/resources/audit.yaml",
             "--audit-log-path=-"
         })
 final class IdleRequestsKT {

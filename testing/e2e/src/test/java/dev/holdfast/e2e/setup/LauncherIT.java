@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code ./holdfast} of a clone, in surroundings that it was not written for. */
 @EnabledOnOs(OS.LINUX)
 final class LauncherIT {
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 
     @TempDir private Path folder;
     private Path clone;
@@ -31,10 +31,10 @@ final class LauncherIT {
     }
 
     private void borrowTheBuild() throws IOException {
-        Path target = Files.createDirectories(clone.resolve("app/target"));
+        Path target = Files.createDirectories(clone.resolve("app/main/target"));
         for (String built : new String[] {"holdfast-app.jar", "lib"}) {
             Files.createSymbolicLink(
-                    target.resolve(built), ROOT.resolve("app/target").resolve(built));
+                    target.resolve(built), ROOT.resolve("app/main/target").resolve(built));
         }
         Files.createFile(target.resolve("dump.aot"));
     }

@@ -30,7 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
 @ControlPlane(scheduler = Scheduler.MANUAL, shared = true)
 class OwnProfileKT {
     private static final Path CRD =
-            Path.of("../manifests/crd/dataplacementpolicies.holdfast.dev.yaml");
+            Path.of("../../manifests/crd/dataplacementpolicies.holdfast.dev.yaml");
     private static final String FAILING =
             "holdfast_view_source_failing{namespace=\"\",resource=\"disks.acme.example\"";
     private static final JsonMapper JSON = new JsonMapper();

@@ -112,7 +112,7 @@ final class PackageIT {
     @Tag("full")
     void kubectlRunsAndCompletesIt() {
         Terminal user =
-                bare.withOnPath(developer.installed("test-harness/binaries/build"))
+                bare.withOnPath(developer.installed("testing/harness/binaries/build"))
                         .withOnPath(archive.home().resolve("bin"));
 
         archive.answersSurvive(user, AS_OWNER, "kubectl", "holdfast");

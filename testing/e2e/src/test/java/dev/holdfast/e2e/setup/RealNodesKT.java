@@ -87,7 +87,7 @@ class RealNodesKT {
         this.cluster = cluster;
         this.terminal = Terminal.ofDeveloper(folder);
         this.helm = Helm.on(cluster, folder);
-        Path release = terminal.installed("test-harness/binaries/old-holdfast");
+        Path release = terminal.installed("testing/harness/binaries/old-holdfast");
         loadImages(release);
         this.chart = Packaged.chartFor(cluster, terminal);
         cluster.addStorageClass("local");

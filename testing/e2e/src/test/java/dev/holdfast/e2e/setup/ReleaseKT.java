@@ -131,7 +131,7 @@ final class ReleaseKT {
                 developer
                         .with("KREW_ROOT", root)
                         .with("KREW_NO_UPGRADE_CHECK", 1)
-                        .withOnPath(developer.installed("test-harness/binaries/build"))
+                        .withOnPath(developer.installed("testing/harness/binaries/build"))
                         .withOnPath(root.resolve("bin"));
 
         user.succeed(

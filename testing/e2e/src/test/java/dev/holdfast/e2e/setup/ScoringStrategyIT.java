@@ -18,7 +18,7 @@ final class ScoringStrategyIT {
 
         String rendered =
                 terminal.succeed(
-                        terminal.installed("test-harness/helm/build"),
+                        terminal.installed("testing/harness/helm/build"),
                         "template",
                         Terminal.ROOT.resolve("manifests/chart"),
                         "--namespace=holdfast",

@@ -105,10 +105,10 @@ final class ScriptsIT {
     void aTestInstallsNothing() {
         Run run =
                 terminal.with("XDG_CACHE_HOME", folder)
-                        .run(Terminal.ROOT.resolve("test-harness/servers/install"), "etcd");
+                        .run(Terminal.ROOT.resolve("testing/harness/servers/install"), "etcd");
 
         assertThat(run.exitCode()).isEqualTo(3);
-        assertThat(run.err()).endsWith(": test-harness/servers/install etcd\n");
+        assertThat(run.err()).endsWith(": testing/harness/servers/install etcd\n");
     }
 
     @ParameterizedTest
@@ -121,10 +121,10 @@ final class ScriptsIT {
     void aSkippedTestOrAPromiseThatDidNotPassIsNamed(String test, String outcome, String said)
             throws IOException {
         Files.writeString(
-                Files.createDirectories(folder.resolve("e2e")).resolve("README.md"),
+                Files.createDirectories(folder.resolve("testing/e2e")).resolve("README.md"),
                 "| It holds | `OneKT#holds` |\n");
         Files.writeString(
-                Files.createDirectories(folder.resolve("e2e/target/failsafe-reports"))
+                Files.createDirectories(folder.resolve("testing/e2e/target/failsafe-reports"))
                         .resolve("TEST-one.xml"),
                 "  <testcase name=\"%s\" classname=\"dev.OneKT\">%n    %s%n  </testcase>%n"
                         .formatted(test, outcome));

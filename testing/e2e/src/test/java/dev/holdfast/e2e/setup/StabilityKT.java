@@ -304,7 +304,7 @@ class StabilityKT {
 
     /** Returns when the API server serves by today's definitions. */
     private void upgradeDefinitions() {
-        kubectl("apply", "-k", "../manifests/crd");
+        kubectl("apply", "-k", "../../manifests/crd");
         cluster.await(() -> servesToday() && hasLedgers(), "the new definitions are served");
     }
 

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A rolling update from the version that {@code test-harness/binaries/old-holdfast} builds. The old
- * one works alone, then beside a new one, then the new one works alone.
+ * A rolling update from the version that {@code testing/harness/binaries/old-holdfast} builds. The
+ * old one works alone, then beside a new one, then the new one works alone.
  */
 @Tag("full")
 @ControlPlane(scheduler = Scheduler.MANUAL, nodeMonitorGracePeriodSeconds = 120)
@@ -68,7 +68,8 @@ class UpgradeKT {
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void oldAndNewInstancesKeepEachOthersPromises(@TempDir Path folder)
             throws GeneralSecurityException, IOException, InterruptedException {
-        Path sources = Terminal.ofDeveloper(folder).installed("test-harness/binaries/old-holdfast");
+        Path sources =
+                Terminal.ofDeveloper(folder).installed("testing/harness/binaries/old-holdfast");
         Installed old =
                 Installed.oneOf(
                         cluster, sources.resolve("manifests/install").toString(), command(sources));

@@ -172,7 +172,7 @@ final class CredentialsKT extends BesideKubectl {
     void serviceOutlivesItsTokenAndAFailingPlugin() throws Exception {
         cluster.applyCrd(
                 Files.readString(
-                        Path.of("../manifests/crd/dataplacementpolicies.holdfast.dev.yaml")));
+                        Path.of("../../manifests/crd/dataplacementpolicies.holdfast.dev.yaml")));
         home.write("answer", Home.answer(token(account(cluster, "erin"))));
         try (LoopbackProxy proxy = proxy("");
                 Running service =

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ControlPlane(scheduler = Scheduler.MANUAL, nodeMonitorGracePeriodSeconds = 3600)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ReportKT {
-    private static final Path CRD = Path.of("../manifests/crd/datareports.holdfast.dev.yaml");
+    private static final Path CRD = Path.of("../../manifests/crd/datareports.holdfast.dev.yaml");
 
     @TempDir private Path folder;
 
@@ -176,7 +176,7 @@ final class ReportKT {
         Process reporter =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "@../scripts/report.jvm",
+                                "@../../scripts/report.jvm",
                                 "-Dlog.level=INFO",
                                 "-cp",
                                 System.getProperty("java.class.path"),
@@ -228,7 +228,8 @@ final class ReportKT {
 
     private static List<String> probedByTheChart() throws IOException {
         return Pattern.compile("httpGet: \\{path: (/\\w+)")
-                .matcher(Files.readString(Path.of("../manifests/chart/templates/reporters.yaml")))
+                .matcher(
+                        Files.readString(Path.of("../../manifests/chart/templates/reporters.yaml")))
                 .results()
                 .map(match -> match.group(1))
                 .toList();

@@ -13,7 +13,7 @@ import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.databases.etcd.EtcdGateway.Entry;
 import dev.holdfast.reporters.databases.etcd.EtcdGateway.Status;
 import dev.holdfast.reporters.databases.mesh.Mesh;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Collections;

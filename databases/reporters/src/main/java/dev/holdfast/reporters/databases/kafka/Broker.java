@@ -5,7 +5,7 @@ import static dev.holdfast.reporters.databases.kafka.KafkaWire.check;
 import dev.holdfast.reporters.ask.DatabaseConnection;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;

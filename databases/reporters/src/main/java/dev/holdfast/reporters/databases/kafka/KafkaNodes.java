@@ -3,7 +3,7 @@ package dev.holdfast.reporters.databases.kafka;
 import dev.holdfast.reporters.ask.DatabaseConnection;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import dev.holdfast.reporters.ask.Observation;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
 import dev.holdfast.reporters.databases.kafka.Broker.MinIsr;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package dev.holdfast.reporters.databases.lag;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.reporters.ask.DatabaseConnection;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;

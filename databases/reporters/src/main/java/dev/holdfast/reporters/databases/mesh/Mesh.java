@@ -2,7 +2,7 @@ package dev.holdfast.reporters.databases.mesh;
 
 import dev.holdfast.reporters.ask.GroupObservation;
 import dev.holdfast.reporters.ask.Observation;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

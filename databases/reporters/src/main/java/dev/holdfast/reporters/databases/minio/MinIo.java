@@ -13,7 +13,7 @@ import dev.holdfast.reporters.ask.Observation;
 import dev.holdfast.reporters.ask.Reporter;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.databases.mesh.Mesh;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.io.IOException;
 import java.net.URI;
 import java.time.InstantSource;

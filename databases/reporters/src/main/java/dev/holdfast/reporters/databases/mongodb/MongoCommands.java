@@ -1,7 +1,7 @@
 package dev.holdfast.reporters.databases.mongodb;
 
 import dev.holdfast.reporters.ask.DatabaseConnection;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.io.IOException;
 import java.util.List;
 import tools.jackson.databind.JsonNode;

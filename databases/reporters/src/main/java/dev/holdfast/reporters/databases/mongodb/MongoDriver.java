@@ -27,7 +27,7 @@ import com.mongodb.internal.thread.AsyncClientExecutor;
 import dev.holdfast.reporters.ask.DatabaseConnection;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.Socket;

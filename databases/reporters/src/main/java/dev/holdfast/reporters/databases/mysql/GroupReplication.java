@@ -12,7 +12,7 @@ import dev.holdfast.reporters.databases.lag.CatchUp;
 import dev.holdfast.reporters.databases.lag.CatchUp.Lag;
 import dev.holdfast.reporters.databases.mesh.Mesh;
 import dev.holdfast.reporters.databases.mysql.MySql.Server;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -4,7 +4,7 @@ import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reporters.ask.DatabaseConnection;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import io.vertx.core.Future;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.mysqlclient.MySQLConnectOptions;

@@ -9,7 +9,7 @@ import dev.holdfast.reporters.ask.Observation;
 import dev.holdfast.reporters.ask.ReplyFields;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.databases.mesh.Mesh;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Map;

@@ -13,7 +13,7 @@ import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.databases.lag.CatchUp;
 import dev.holdfast.reporters.databases.mesh.Mesh;
 import dev.holdfast.reporters.databases.postgres.PatroniConfig.Mode;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -7,7 +7,7 @@ import dev.holdfast.reporters.ask.DatabaseConnection.Reply;
 import dev.holdfast.reporters.ask.DatabaseConnection.Request;
 import dev.holdfast.reporters.ask.ReplyFields;
 import dev.holdfast.reporters.ask.Unanswered;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.util.HashSet;

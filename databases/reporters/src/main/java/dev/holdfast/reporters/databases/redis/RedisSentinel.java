@@ -6,7 +6,7 @@ import dev.holdfast.reporters.ask.MemberObservation;
 import dev.holdfast.reporters.ask.Observation;
 import dev.holdfast.reporters.ask.Reporter;
 import dev.holdfast.reporters.ask.Unanswered;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -4,7 +4,7 @@ import dev.holdfast.reporters.ask.GroupObservation;
 import dev.holdfast.reporters.ask.Observation;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.databases.mesh.Mesh;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.holdfast.reporters.databases.redis;
 
 import dev.holdfast.reporters.ask.Unanswered;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

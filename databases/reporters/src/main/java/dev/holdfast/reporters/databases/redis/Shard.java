@@ -7,7 +7,7 @@ import dev.holdfast.reporters.ask.DatabaseConnection;
 import dev.holdfast.reporters.ask.GroupObservation;
 import dev.holdfast.reporters.ask.Observation;
 import dev.holdfast.reporters.ask.Unanswered;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

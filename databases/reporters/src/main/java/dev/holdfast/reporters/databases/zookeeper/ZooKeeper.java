@@ -13,7 +13,7 @@ import dev.holdfast.reporters.databases.lag.CatchUp;
 import dev.holdfast.reporters.databases.lag.CatchUp.Lag;
 import dev.holdfast.reporters.databases.mesh.Mesh;
 import dev.holdfast.reporters.databases.zookeeper.ZooKeeperServer.Mode;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -16,7 +16,7 @@ import dev.holdfast.reporters.real.SharedLoss;
 import dev.holdfast.reporters.real.SharedLoss.Data;
 import dev.holdfast.reporters.real.Truth;
 import dev.holdfast.reporters.real.Wait;
-import dev.holdfast.reporters.target.DatabaseAccess;
+import dev.holdfast.reporters.targets.DatabaseAccess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

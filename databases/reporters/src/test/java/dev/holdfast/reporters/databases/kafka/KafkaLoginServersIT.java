@@ -12,7 +12,7 @@ import dev.holdfast.reporters.real.Asked;
 import dev.holdfast.reporters.real.Layout;
 import dev.holdfast.reporters.real.TlsFiles;
 import dev.holdfast.reporters.real.Wait;
-import dev.holdfast.reporters.target.DatabaseAccess;
+import dev.holdfast.reporters.targets.DatabaseAccess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

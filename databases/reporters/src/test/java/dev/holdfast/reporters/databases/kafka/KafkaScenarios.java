@@ -11,7 +11,7 @@ import dev.holdfast.reporters.real.Layout;
 import dev.holdfast.reporters.real.Score;
 import dev.holdfast.reporters.real.Truth;
 import dev.holdfast.reporters.real.Wait;
-import dev.holdfast.reporters.target.DatabaseAccess;
+import dev.holdfast.reporters.targets.DatabaseAccess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

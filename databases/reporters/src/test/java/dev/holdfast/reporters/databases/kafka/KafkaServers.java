@@ -49,7 +49,7 @@ public final class KafkaServers implements AutoCloseable {
     private final List<String> brokers = new ArrayList<>();
 
     /**
-     * @param recipe in {@code test-harness/servers}
+     * @param recipe in {@code testing/harness/servers}
      */
     public KafkaServers(String recipe, String name, Layout layout) {
         this.layout = layout;

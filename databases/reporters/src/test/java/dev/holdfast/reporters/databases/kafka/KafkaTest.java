@@ -8,7 +8,7 @@ import dev.holdfast.reporters.Conversation;
 import dev.holdfast.reporters.Conversation.Exchange;
 import dev.holdfast.reporters.real.Asked;
 import dev.holdfast.reporters.real.Layout;
-import dev.holdfast.reporters.target.DatabaseAccess;
+import dev.holdfast.reporters.targets.DatabaseAccess;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

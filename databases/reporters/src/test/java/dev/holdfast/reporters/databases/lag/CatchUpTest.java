@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.reporters.Recorded;
 import dev.holdfast.reporters.databases.lag.CatchUp.Lag;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

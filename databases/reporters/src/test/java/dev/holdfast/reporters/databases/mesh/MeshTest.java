@@ -3,7 +3,7 @@ package dev.holdfast.reporters.databases.mesh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.reporters.Recorded;
-import dev.holdfast.reporters.target.Pod;
+import dev.holdfast.reporters.targets.Pod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;

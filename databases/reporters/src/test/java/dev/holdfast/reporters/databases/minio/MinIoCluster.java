@@ -11,7 +11,7 @@ import dev.holdfast.reporters.real.Processes;
 import dev.holdfast.reporters.real.Truth;
 import dev.holdfast.reporters.real.Wait;
 import dev.holdfast.reporters.run.Round;
-import dev.holdfast.reporters.target.DatabaseAccess;
+import dev.holdfast.reporters.targets.DatabaseAccess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

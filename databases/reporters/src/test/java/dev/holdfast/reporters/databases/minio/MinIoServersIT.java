@@ -11,7 +11,7 @@ import dev.holdfast.reporters.real.Answer;
 import dev.holdfast.reporters.real.Score;
 import dev.holdfast.reporters.real.Truth;
 import dev.holdfast.reporters.real.Wait;
-import dev.holdfast.reporters.target.DatabaseAccess;
+import dev.holdfast.reporters.targets.DatabaseAccess;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

@@ -5,7 +5,7 @@ import dev.holdfast.reporters.real.Asked;
 import dev.holdfast.reporters.real.Layout;
 import dev.holdfast.reporters.real.Servers;
 import dev.holdfast.reporters.real.Wait;
-import dev.holdfast.reporters.target.DatabaseAccess;
+import dev.holdfast.reporters.targets.DatabaseAccess;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;

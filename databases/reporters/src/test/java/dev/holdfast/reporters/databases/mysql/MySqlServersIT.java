@@ -9,7 +9,7 @@ import dev.holdfast.reporters.real.Asked;
 import dev.holdfast.reporters.real.Score;
 import dev.holdfast.reporters.real.SideBySide;
 import dev.holdfast.reporters.real.Wait;
-import dev.holdfast.reporters.target.DatabaseAccess;
+import dev.holdfast.reporters.targets.DatabaseAccess;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

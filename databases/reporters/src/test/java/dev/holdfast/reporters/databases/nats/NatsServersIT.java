@@ -17,7 +17,7 @@ import dev.holdfast.reporters.real.TlsFiles;
 import dev.holdfast.reporters.real.Truth;
 import dev.holdfast.reporters.real.Wait;
 import dev.holdfast.reporters.run.Round;
-import dev.holdfast.reporters.target.DatabaseAccess;
+import dev.holdfast.reporters.targets.DatabaseAccess;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;

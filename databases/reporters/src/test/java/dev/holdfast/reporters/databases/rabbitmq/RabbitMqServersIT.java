@@ -14,7 +14,7 @@ import dev.holdfast.reporters.real.SharedLoss;
 import dev.holdfast.reporters.real.SharedLoss.Data;
 import dev.holdfast.reporters.real.Truth;
 import dev.holdfast.reporters.real.Wait;
-import dev.holdfast.reporters.target.DatabaseAccess;
+import dev.holdfast.reporters.targets.DatabaseAccess;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;

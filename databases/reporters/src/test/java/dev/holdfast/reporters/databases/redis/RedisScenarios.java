@@ -9,7 +9,7 @@ import dev.holdfast.reporters.real.Installed;
 import dev.holdfast.reporters.real.SideBySide;
 import dev.holdfast.reporters.real.TlsFiles;
 import dev.holdfast.reporters.real.Wait;
-import dev.holdfast.reporters.target.DatabaseAccess;
+import dev.holdfast.reporters.targets.DatabaseAccess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

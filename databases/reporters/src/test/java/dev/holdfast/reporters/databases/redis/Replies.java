@@ -7,7 +7,7 @@ import dev.holdfast.reporters.Recorded;
 import dev.holdfast.reporters.ask.Reporter;
 import dev.holdfast.reporters.real.Asked;
 import dev.holdfast.reporters.real.Layout;
-import dev.holdfast.reporters.target.DatabaseAccess;
+import dev.holdfast.reporters.targets.DatabaseAccess;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.reporters.Recorded;
 import dev.holdfast.reporters.run.Round;
-import dev.holdfast.reporters.target.DatabaseAccess;
-import dev.holdfast.reporters.target.Pod;
-import dev.holdfast.reporters.target.Target;
+import dev.holdfast.reporters.targets.DatabaseAccess;
+import dev.holdfast.reporters.targets.Pod;
+import dev.holdfast.reporters.targets.Target;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

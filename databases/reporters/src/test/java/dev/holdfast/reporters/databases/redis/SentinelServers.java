@@ -2,7 +2,7 @@ package dev.holdfast.reporters.databases.redis;
 
 import dev.holdfast.reporters.real.Asked;
 import dev.holdfast.reporters.real.Wait;
-import dev.holdfast.reporters.target.DatabaseAccess;
+import dev.holdfast.reporters.targets.DatabaseAccess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -9,7 +9,7 @@ import dev.holdfast.reporters.Recorded;
 import dev.holdfast.reporters.databases.lag.Replies;
 import dev.holdfast.reporters.real.Asked;
 import dev.holdfast.reporters.real.Layout;
-import dev.holdfast.reporters.target.DatabaseAccess;
+import dev.holdfast.reporters.targets.DatabaseAccess;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
