@@ -30,9 +30,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Objects that are taken as applied to a cluster: as changes of its view, and as workloads.
- * ConfigMaps and custom resources are kept for operators and presets. Others, as a Helm chart has
- * them, are only accounted for.
+ * A user asks what would happen if some manifests were applied, as with {@code holdfast plan -f}.
+ * This class sorts the objects of those manifests for the dry run, and writes nothing to the
+ * cluster.
+ *
+ * <p>Nodes, claims, StatefulSets, policies and the like become changes of the view, Holdfast's
+ * snapshot of the cluster. Deployments, Jobs and Pods become workloads to place. ConfigMaps and
+ * custom resources are kept for operators and for presets, the descriptions of database software.
+ * Other objects, such as the Services of a Helm chart, are only listed in {@link #accounts}.
  */
 public final class AppliedObjects implements ObjectSink {
     private static final Set<String> WITHOUT_NAMESPACE =
@@ -68,13 +73,13 @@ public final class AppliedObjects implements ObjectSink {
     private Optional<UnrenderedKind> unrendered = Optional.empty();
     private final List<DumpFinding> errors = new ArrayList<>();
 
-    /** The resources of one database, and where the first of them stands. */
+    /** The custom resources of one database, with the file and the line of the first one. */
     private record Database(String file, int line, Map<ObjectId, Map<?, ?>> resources) {}
 
     /**
-     * Nothing yet.
+     * Starts without objects.
      *
-     * @param namespace of objects that name none
+     * @param namespace the namespace of objects that name none
      */
     public AppliedObjects(String namespace) {
         this.namespace = namespace;
@@ -122,6 +127,7 @@ public final class AppliedObjects implements ObjectSink {
         }
     }
 
+    /** Returns an object's identity, with an invented name if it has only {@code generateName}. */
     private ObjectId named(Map<String, Object> object) {
         ObjectId id = ObjectId.of(object);
         return id.name().isEmpty()
@@ -138,7 +144,9 @@ public final class AppliedObjects implements ObjectSink {
                 : id;
     }
 
-    /** Empty for an object that changes no view. */
+    /**
+     * Records an object as a workload or as changes of the view. Returns empty if it is neither.
+     */
     private Optional<Use> read(ObjectId id, Map<String, Object> object) {
         Optional<WorkloadManifest> workload = WorkloadManifest.of(id, object);
         if (workload.isPresent()) {
@@ -181,6 +189,7 @@ public final class AppliedObjects implements ObjectSink {
         }
     }
 
+    /** Keeps a ConfigMap or a custom resource, and notes the database that it describes, if any. */
     private Use keep(Map<String, Object> object, String file, int line) {
         ObjectId id = ObjectId.of(object);
         if (id.type().equals("ConfigMap") || id.group().contains(".")) {
@@ -211,6 +220,7 @@ public final class AppliedObjects implements ObjectSink {
         errors.add(new DumpFinding(file, 0, "", "", "has no Kubernetes objects"));
     }
 
+    /** Returns the object with the default namespace filled in, if it names none. */
     private Map<String, Object> placed(Map<String, Object> object, ObjectId id) {
         if (!id.namespace().isEmpty() || !(object.get("metadata") instanceof Map<?, ?> given)) {
             return object;
@@ -247,12 +257,12 @@ public final class AppliedObjects implements ObjectSink {
         };
     }
 
-    /** The changes, in the order of the objects. */
+    /** Returns the changes of the view in the order of the objects, without {@link #newVolumes}. */
     public List<Change> changes() {
         return List.copyOf(changes);
     }
 
-    /** The changes by the PersistentVolumes that a cluster does not have yet. */
+    /** Returns the changes that add the PersistentVolumes which the cluster does not have yet. */
     public List<Change> newVolumes(ClusterView view) {
         return volumes.entrySet().stream()
                 .filter(each -> view.volume(each.getKey()) == null)
@@ -265,12 +275,18 @@ public final class AppliedObjects implements ObjectSink {
         return Collections.unmodifiableMap(workloads);
     }
 
-    /** Every object, in its order. What presets read of them is not known here. */
+    /**
+     * Returns what was done with each object, in their order. Whether a preset reads an object is
+     * not known here.
+     */
     public Map<ObjectId, ManifestObject> accounts() {
         return Collections.unmodifiableMap(accounts);
     }
 
-    /** The objects of the changes and of workloads, each with its namespace. */
+    /**
+     * Returns the objects that became changes or workloads, or that the plan leaves out though they
+     * make or limit pods. Each has its namespace.
+     */
     public List<Map<String, Object>> objects() {
         return List.copyOf(objects);
     }
@@ -280,25 +296,31 @@ public final class AppliedObjects implements ObjectSink {
         return Collections.unmodifiableMap(resources);
     }
 
-    /** The databases that operators make of these resources. */
+    /** Returns the databases that operators would make of the custom resources. */
     public Set<ObjectId> databases() {
         return Collections.unmodifiableSet(databases.keySet());
     }
 
-    /** The kinds of the objects that are neither changes nor such databases, sorted. */
+    /**
+     * Returns the kinds of the objects that are no workload, change or operator's database; sorted.
+     */
     public List<String> otherKinds() {
         return List.copyOf(otherKinds);
     }
 
-    /** The first kind that stands for manifests which were not given. */
+    /**
+     * Returns the first kind that stands for manifests which were not given, such as a
+     * Kustomization.
+     */
     public Optional<UnrenderedKind> unrendered() {
         return unrendered;
     }
 
     /**
-     * What the operators do to a cluster. A resource that is wrong adds to {@link #errors}.
+     * Predicts what the operators would do to the cluster for each database. An invalid resource
+     * adds to {@link #errors}.
      *
-     * @param present the resources of the cluster, as far as they were read
+     * @param present the resources that the cluster already has, as far as they were read
      */
     public List<Rollout> rollouts(ClusterView view, Map<ObjectId, Map<?, ?>> present) {
         List<Rollout> rollouts = new ArrayList<>();

@@ -21,29 +21,44 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes, joined with their CSI drivers, what storage systems say about them, and the names that
- * storage systems have for them.
+ * A Node object does not tell whether the node can serve volumes: its CSI driver may be missing, or
+ * a storage system such as Longhorn may be down there or have no disk there. This class joins each
+ * Node with that knowledge, and passes on a change of the view (the snapshot of the cluster) when
+ * the result differs.
+ *
+ * <p>It also translates node names, because a storage system may call a node by the value of a
+ * label. A {@link StorageProfile}, which describes one storage system, names that label.
  */
 final class AssembledNodes {
     private final Consumer<Change> changes;
 
-    /** Told of a profile and a storage system's name whose Node is another one now. */
+    /**
+     * Is called with a profile and its storage system's name for a node, when that name may now
+     * mean another Node.
+     */
     private final BiConsumer<StorageProfile, String> renamed;
 
+    /** The profiles whose storage systems know nodes by a label. */
     private final List<StorageProfile> renaming;
+
     private final Map<String, NodeState> nodes = new HashMap<>();
     private final Map<String, NodeState> published = new HashMap<>();
+
+    /** What each object of a storage system says about nodes. */
     private final Map<ObjectId, List<StorageFact.NodeOf>> said = new HashMap<>();
+
+    /** By node, the objects by which its storage is down, each with the name of its profile. */
     private final Map<String, TreeMap<ObjectId, String>> down = new HashMap<>();
+
     private final StorageHeartbeats pulses = new StorageHeartbeats();
     private final NodeDrivers drivers = new NodeDrivers();
     private final StorageHosts hosts;
     private final Map<String, Long> readySince = new HashMap<>();
 
-    /** What volumes of a profile know it by: its name and its drivers. */
+    /** By profile, the names by which volumes refer to it: its own name and its drivers. */
     private final Map<String, List<String>> called = new HashMap<>();
 
-    /** Profile name and the storage system's node name, to the names of the Nodes so labelled. */
+    /** The names of the Nodes whose label has a storage system's name for a node. */
     private final Map<Alias, TreeSet<String>> names = new HashMap<>();
 
     AssembledNodes(
@@ -66,6 +81,8 @@ final class AssembledNodes {
     }
 
     /**
+     * Sets the CSI drivers that a node's CSINode lists.
+     *
      * @param listed null if the node has no CSINode
      */
     void putDrivers(String node, @Nullable Set<String> listed) {
@@ -99,6 +116,7 @@ final class AssembledNodes {
         }
     }
 
+    /** Enters what objects of storage systems say now. A deleted object has no facts. */
     void put(Map<ObjectId, List<StorageFact>> facts) {
         TreeSet<String> touched = new TreeSet<>();
         List<StorageProfile> known = hosts.known();
@@ -109,6 +127,9 @@ final class AssembledNodes {
         touched.forEach(this::publish);
     }
 
+    /**
+     * Replaces the facts of one object, and adds the nodes that they concern to {@code touched}.
+     */
     private void enter(ObjectId id, List<StorageFact> facts, Set<String> touched) {
         List<StorageFact.NodeOf> now =
                 facts.stream()
@@ -146,7 +167,7 @@ final class AssembledNodes {
         }
     }
 
-    /** Takes down those who gave no sign of life in their time. */
+    /** Marks the storage of a node as down once its heartbeat is overdue. */
     void tick(long nanos) {
         Map<ObjectId, List<StorageFact>> changed = new HashMap<>();
         for (ObjectId id : pulses.tick(nanos)) {
@@ -155,7 +176,10 @@ final class AssembledNodes {
         put(changed);
     }
 
-    /** The Node that a storage system means by a name; the name itself where no label says more. */
+    /**
+     * Returns the Node that a storage system means by a name. If no Node has that name in its
+     * label, the name is taken as the Node's own.
+     */
     String nodeName(StorageProfile profile, String storageName) {
         @Nullable TreeSet<String> labelled = names.get(new Alias(profile.name(), storageName));
         return labelled == null || labelled.isEmpty()
@@ -163,6 +187,7 @@ final class AssembledNodes {
                 : labelled.first();
     }
 
+    /** Updates the storage systems' names for a Node that was added, changed or deleted. */
     private void rename(@Nullable NodeState before, @Nullable NodeState after) {
         for (StorageProfile profile : renaming) {
             String label = profile.copies().orElseThrow().nodeLabel().orElseThrow();
@@ -188,6 +213,7 @@ final class AssembledNodes {
         }
     }
 
+    /** Joins a Node with the state of its storage, and passes on the result if it has changed. */
     private void publish(String name) {
         @Nullable NodeState node = nodes.get(name);
         if (node == null) {

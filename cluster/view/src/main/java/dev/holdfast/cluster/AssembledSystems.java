@@ -24,7 +24,13 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What storage systems say about themselves: their own quorum, and their failover. */
+/**
+ * A storage system such as Longhorn has a state of its own that matters when nodes go down: which
+ * nodes vote in its quorum, whose pods it deletes in a failover, and which nodes take no new volume
+ * copies. That state is spread over many objects. This class collects it into one {@link
+ * StorageSystemState} for each {@link StorageProfile}, and passes that on as a change of the view,
+ * the snapshot of the cluster.
+ */
 final class AssembledSystems {
     private final List<StorageProfile> profiles;
     private final Consumer<Change> changes;
@@ -47,7 +53,8 @@ final class AssembledSystems {
     }
 
     /**
-     * A system without a volume has no object that is read, and still keeps budgets for its pods.
+     * Adds a storage system to the view when one of its own pods is seen. No object is read of a
+     * system without volumes, yet it keeps PodDisruptionBudgets for its pods.
      */
     void see(PodState pod) {
         for (StorageProfile profile : profiles) {
@@ -57,7 +64,10 @@ final class AssembledSystems {
         }
     }
 
-    /** A system changes with its first object, and then only with a vote or a setting. */
+    /**
+     * Enters what objects of storage systems say now. A system is passed on with its first object,
+     * and then only when a fact about the system itself changes, such as a vote or a setting.
+     */
     void put(Map<ObjectId, List<StorageFact>> facts) {
         Set<String> touched = new HashSet<>();
         facts.forEach((id, all) -> {
@@ -155,6 +165,10 @@ final class AssembledSystems {
                                                 always ? List.of() : lifts.needs())));
     }
 
+    /**
+     * Returns the members of the system's quorum. If some nodes are marked as voters, unmarked
+     * nodes that are up do not vote. Otherwise all nodes vote.
+     */
     private static List<Voter> voters(List<VoteOf> votes) {
         boolean marksTell = votes.stream().anyMatch(VoteOf::marked);
         List<Voter> voters = new ArrayList<>();

@@ -27,16 +27,31 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * PersistentVolumes, joined with the copies that their storage system lists. A volume that a
- * storage system lists is in the view even without a PersistentVolume, because its data is still on
- * the nodes: Longhorn keeps a retained volume when its PersistentVolume is deleted.
+ * A PersistentVolume does not say which nodes hold the copies (replicas) of its data. Its storage
+ * system lists them in separate objects, such as Longhorn's Replicas, which may arrive before or
+ * after it. This class joins the two for the view, Holdfast's snapshot of the cluster.
+ *
+ * <p>Each event takes three steps. It is entered in the {@link CopyIndex} of its storage system,
+ * which knows each volume by a key. The volumes with the affected keys are built again. Each one
+ * that differs from the view is passed on as a {@link Change}. If no {@link StorageProfile}
+ * describes a volume's driver, the copies are inferred from the PersistentVolume alone.
+ *
+ * <p>The view also gets two kinds of volumes without a PersistentVolume, so that nodes with data do
+ * not look empty. One is a volume that only the storage system lists: Longhorn keeps a retained
+ * volume when its PersistentVolume is deleted. The other is a stand-in for the unknown volumes of a
+ * storage system that cannot be read.
  */
 final class AssembledVolumes {
     private final Consumer<Change> changes;
-    private final List<CopyIndex> sources;
 
-    /** Those that a storage system speaks for; the others never change but by themselves. */
-    private final Map<String, PersistentVolume> listed = new HashMap<>();
+    /** One index for each storage profile. Of several for one driver, the first is used. */
+    private final List<CopyIndex> indexes;
+
+    /**
+     * The PersistentVolumes whose driver has a profile, by name. Only these are kept, because an
+     * event of a storage system never changes any other.
+     */
+    private final Map<String, PersistentVolume> withProfile = new HashMap<>();
 
     /** The volumes that have no PersistentVolume, by their names in the view. */
     private final Map<String, Keyed> onlyInStorage = new HashMap<>();
@@ -47,13 +62,13 @@ final class AssembledVolumes {
     private final Function<String, @Nullable VolumeState> published;
     private @Nullable AssembledNodes nodes;
 
-    /** A volume as its storage system knows it. */
-    private record Keyed(CopyIndex source, String key) {}
+    /** A volume as its storage system knows it: the system's index, and the volume's key there. */
+    private record Keyed(CopyIndex index, String key) {}
 
     /**
-     * No volumes.
+     * Starts without volumes.
      *
-     * @param published the volume of a name as all changes so far left it, or null
+     * @param published looks up a volume in the view after all changes so far; null if it is absent
      */
     AssembledVolumes(
             List<StorageProfile> profiles,
@@ -61,114 +76,138 @@ final class AssembledVolumes {
             Consumer<Change> changes) {
         this.published = published;
         this.changes = changes;
-        this.sources = profiles.stream().map(CopyIndex::new).toList();
+        this.indexes = profiles.stream().map(CopyIndex::new).toList();
     }
 
+    /**
+     * Sets what translates a storage system's node names. It cannot be a constructor argument,
+     * because the nodes also call this class.
+     */
     void nodeNames(AssembledNodes names) {
         nodes = names;
     }
 
+    /** Enters a PersistentVolume that was added or changed. */
     void put(PersistentVolume volume) {
-        Optional<Keyed> before = leave(volume.name());
-        @Nullable CopyIndex source = source(volume);
-        if (source == null) {
+        Optional<Keyed> before = removeFromIndex(volume.name());
+        @Nullable CopyIndex index = indexOf(volume);
+        if (index == null) {
             publish(volume, AffinityCopies.of(volume), volume.retention());
         } else {
-            listed.put(volume.name(), volume);
-            source.add(volume);
-            settleUnread(source);
-            publish(source, Set.of(source.keyOf(volume)));
+            withProfile.put(volume.name(), volume);
+            index.add(volume);
+            updateStandIn(index);
+            publish(index, Set.of(index.keyOf(volume)));
         }
-        before.ifPresent(this::settleOnlyInStorage);
+        // If its key has changed, the data under the old key may have no PersistentVolume now.
+        before.ifPresent(this::updateOnlyInStorage);
     }
 
+    /**
+     * Removes a deleted PersistentVolume. Its data stays in the view under another name while the
+     * storage system lists it.
+     */
     void remove(String name) {
-        Optional<Keyed> before = leave(name);
+        Optional<Keyed> before = removeFromIndex(name);
         if (published.apply(name) != null) {
             changes.accept(new Change.VolumeGone(name));
         }
-        before.ifPresent(this::settleOnlyInStorage);
-        before.map(Keyed::source).ifPresent(this::settleUnread);
+        before.ifPresent(this::updateOnlyInStorage);
+        before.map(Keyed::index).ifPresent(this::updateStandIn);
     }
 
     /** Notes the driver of a StorageClass or a CSIDriver. */
     void installed(String driver) {
         if (installed.add(driver)) {
-            sources.forEach(this::settleUnread);
+            indexes.forEach(this::updateStandIn);
         }
     }
 
-    /** Enters what several objects say; a volume that more than one speaks of changes once. */
+    /**
+     * Enters what objects of storage systems say now. A deleted object has no facts. A volume
+     * changes once, even if several of the objects describe it.
+     */
     void put(Map<ObjectId, List<StorageFact>> facts) {
-        for (CopyIndex source : sources) {
-            String name = source.profile().name();
+        for (CopyIndex index : indexes) {
+            String name = index.profile().name();
             Set<String> touched = new HashSet<>();
             facts.forEach((id, said) -> {
                 List<StorageFact> own =
                         said.stream().filter(fact -> fact.profile().equals(name)).toList();
-                touched.addAll(source.put(id, own));
+                touched.addAll(index.put(id, own));
             });
-            publish(source, touched);
+            publish(index, touched);
         }
     }
 
+    /** Sets how far a storage system's objects can be believed, and updates its volumes. */
     void trust(StorageProfile profile, CopyIndex.Trust trust) {
-        for (CopyIndex source : sources) {
-            if (source.profile().name().equals(profile.name())) {
-                publish(source, source.trust(trust));
-                settleUnread(source);
+        for (CopyIndex index : indexes) {
+            if (index.profile().name().equals(profile.name())) {
+                publish(index, index.trust(trust));
+                updateStandIn(index);
             }
         }
     }
 
+    /**
+     * Updates the volumes with a copy on a node whose name in the storage system may now mean
+     * another Node.
+     */
     void nodeRenamed(StorageProfile profile, String storageName) {
-        for (CopyIndex source : sources) {
-            if (source.profile().name().equals(profile.name())) {
-                publish(source, source.keysOn(storageName));
+        for (CopyIndex index : indexes) {
+            if (index.profile().name().equals(profile.name())) {
+                publish(index, index.keysOn(storageName));
             }
         }
     }
 
     /** Whether a storage system is known to list the copies of a driver's volumes. */
     boolean listsCopiesOf(String driver) {
-        return sources.stream()
+        return indexes.stream()
                 .map(CopyIndex::profile)
                 .anyMatch(profile ->
                         profile.copies().isPresent() && profile.drivers().contains(driver));
     }
 
-    /** As {@link CopyIndex#disks}, for the storage system of a driver. */
+    /** Returns {@link CopyIndex#disks} for the storage system of a driver. */
     Map<String, Map<String, VolumeState.Copy.State>> disksOf(String driver) {
-        return sources.stream()
-                .filter(source -> source.profile().drivers().contains(driver))
+        return indexes.stream()
+                .filter(index -> index.profile().drivers().contains(driver))
                 .findFirst()
                 .map(CopyIndex::disks)
                 .orElse(Map.of());
     }
 
+    /** Returns the storage systems that have a PersistentVolume. */
     List<StorageProfile> usedProfiles() {
-        return sources.stream().filter(CopyIndex::hasVolumes).map(CopyIndex::profile).toList();
+        return indexes.stream().filter(CopyIndex::hasVolumes).map(CopyIndex::profile).toList();
     }
 
+    /** Returns the storage systems that have a PersistentVolume, a StorageClass or a CSIDriver. */
     List<StorageProfile> installedProfiles() {
-        return sources.stream()
-                .filter(source -> source.hasVolumes() || isInstalled(source))
+        return indexes.stream()
+                .filter(index -> index.hasVolumes() || isInstalled(index))
                 .map(CopyIndex::profile)
                 .toList();
     }
 
-    private boolean isInstalled(CopyIndex source) {
-        return !Collections.disjoint(source.profile().drivers(), installed);
+    private boolean isInstalled(CopyIndex index) {
+        return !Collections.disjoint(index.profile().drivers(), installed);
     }
 
-    /** Where a storage system has PersistentVolumes, those show that it cannot be read. */
-    private void settleUnread(CopyIndex source) {
-        StorageProfile profile = source.profile();
+    /**
+     * Adds or removes the stand-in volume of a storage system that is installed and cannot be read.
+     * A system with PersistentVolumes needs none, because those volumes show that it cannot be
+     * read.
+     */
+    private void updateStandIn(CopyIndex index) {
+        StorageProfile profile = index.profile();
         Optional<String> cause =
-                source.whyUnread()
+                index.whyUnread()
                         .filter(_ ->
-                                !source.hasVolumes()
-                                        && isInstalled(source)
+                                !index.hasVolumes()
+                                        && isInstalled(index)
                                         && profile.copies().isPresent());
         VolumeState standIn = profile.unreadVolumes(cause.orElse(""));
         @Nullable VolumeState before = published.apply(standIn.name());
@@ -179,54 +218,64 @@ final class AssembledVolumes {
         }
     }
 
+    /** Returns the storage systems' objects that describe the copies of these volumes. */
     Set<ObjectId> objectsOfCopies(Collection<String> names) {
         Set<ObjectId> objects = new HashSet<>();
         for (String name : names) {
             keyed(name)
                     .or(() -> Optional.ofNullable(onlyInStorage.get(name)))
-                    .ifPresent(volume -> objects.addAll(volume.source.objectsOf(volume.key)));
+                    .ifPresent(volume -> objects.addAll(volume.index.objectsOf(volume.key)));
         }
         return objects;
     }
 
-    /** Empty unless a storage system speaks for the PersistentVolume of this name. */
+    /**
+     * Returns the index and key of a PersistentVolume; empty if it is unknown or has no profile.
+     */
     private Optional<Keyed> keyed(String name) {
-        @Nullable PersistentVolume volume = listed.get(name);
+        @Nullable PersistentVolume volume = withProfile.get(name);
         return volume == null
                 ? Optional.empty()
-                : Optional.ofNullable(source(volume))
-                        .map(source -> new Keyed(source, source.keyOf(volume)));
+                : Optional.ofNullable(indexOf(volume))
+                        .map(index -> new Keyed(index, index.keyOf(volume)));
     }
 
-    private Optional<Keyed> leave(String name) {
+    /** Takes a PersistentVolume out of its index, and returns where it was. */
+    private Optional<Keyed> removeFromIndex(String name) {
         Optional<Keyed> before = keyed(name);
-        before.ifPresent(it -> it.source.remove(Objects.requireNonNull(listed.remove(name))));
+        before.ifPresent(it -> it.index.remove(Objects.requireNonNull(withProfile.remove(name))));
         return before;
     }
 
-    private @Nullable CopyIndex source(PersistentVolume volume) {
-        for (CopyIndex source : sources) {
-            if (source.profile().speaksFor(volume)) {
-                return source;
+    /** Returns the index of the storage system of a volume's driver; null if it has no profile. */
+    private @Nullable CopyIndex indexOf(PersistentVolume volume) {
+        for (CopyIndex index : indexes) {
+            if (index.profile().speaksFor(volume)) {
+                return index;
             }
         }
         return null;
     }
 
-    private void publish(CopyIndex source, Set<String> keys) {
+    /** Builds the volumes with these keys again, whether or not they have a PersistentVolume. */
+    private void publish(CopyIndex index, Set<String> keys) {
         for (String key : keys) {
-            for (String name : source.persistentVolumes(key)) {
-                PersistentVolume volume = Objects.requireNonNull(listed.get(name));
-                publish(volume, new Keyed(source, source.keyOf(volume)));
+            for (String name : index.persistentVolumes(key)) {
+                PersistentVolume volume = Objects.requireNonNull(withProfile.get(name));
+                publish(volume, new Keyed(index, index.keyOf(volume)));
             }
-            settleOnlyInStorage(new Keyed(source, key));
+            updateOnlyInStorage(new Keyed(index, key));
         }
     }
 
-    /** Several profiles may read the same objects, each for the volumes of its own drivers. */
-    private void settleOnlyInStorage(Keyed volume) {
+    /**
+     * Keeps a volume in the view for as long as its storage system lists it and no PersistentVolume
+     * refers to it. Several profiles may read the same objects, each for its own drivers. So all of
+     * them are searched for a PersistentVolume, and the first one names the volume.
+     */
+    private void updateOnlyInStorage(Keyed volume) {
         List<CopyIndex> alike =
-                sources.stream().filter(source -> readsSameCopies(source, volume.source)).toList();
+                indexes.stream().filter(index -> readsSameCopies(index, volume.index)).toList();
         if (alike.isEmpty()) {
             return;
         }
@@ -235,7 +284,7 @@ final class AssembledVolumes {
         if (!volume.key.isEmpty()
                 && first.lists(volume.key)
                 && alike.stream()
-                        .allMatch(source -> source.persistentVolumes(volume.key).isEmpty())) {
+                        .allMatch(index -> index.persistentVolumes(volume.key).isEmpty())) {
             Keyed keyed = new Keyed(first, volume.key);
             onlyInStorage.put(name, keyed);
             publish(
@@ -252,17 +301,19 @@ final class AssembledVolumes {
                 && resource.equals(other.profile().copies().map(CopyRules::resource));
     }
 
+    /** Builds a volume with the copies that its storage system lists. */
     private void publish(PersistentVolume volume, Keyed keyed) {
-        CopyIndex source = keyed.source;
+        CopyIndex index = keyed.index;
         publish(
                 volume,
-                source.copies(
+                index.copies(
                         volume,
                         keyed.key,
-                        name -> nodes == null ? name : nodes.nodeName(source.profile(), name)),
-                source.retention(volume, keyed.key));
+                        name -> nodes == null ? name : nodes.nodeName(index.profile(), name)),
+                index.retention(volume, keyed.key));
     }
 
+    /** Builds a volume, and passes it on if it differs from the one in the view. */
     private void publish(
             PersistentVolume volume, VolumeState.Copies copies, VolumeRetention retention) {
         VolumeState state =
@@ -282,7 +333,11 @@ final class AssembledVolumes {
         }
     }
 
-    /** A volume that is pinned to its copy need not say so in its own affinity. */
+    /**
+     * Returns the nodes where a volume can be used. A pinned volume attaches only where its copy
+     * is, and its PersistentVolume need not say so. In that case the affinity is made from the
+     * copies.
+     */
     private static NodeAffinity affinity(PersistentVolume volume, VolumeState.Copies copies) {
         return copies instanceof VolumeState.Copies.Listed listed
                         && listed.traits().pinned()

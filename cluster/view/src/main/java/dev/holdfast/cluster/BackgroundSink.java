@@ -12,14 +12,15 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 
 /**
- * Hands objects to a sink in another thread, in their order, so that the next ones are read while
- * the sink works.
+ * Parsing a large dump and interpreting its objects both take time. This sink lets the two overlap:
+ * it hands the objects to another sink in a second thread, in their order, while the caller reads
+ * the next ones.
  */
 final class BackgroundSink implements ObjectSink, AutoCloseable {
-    /** Objects that are handed over at once: to wake a thread costs as much as to read one. */
+    /** How many objects are handed over at once. Waking a thread costs as much as reading one. */
     private static final int BATCH = 64;
 
-    /** Batches that may wait, so that they do not fill the memory where the sink is slower. */
+    /** How many batches may wait. The limit keeps a slow sink from filling the memory. */
     private static final int WAITING = 8;
 
     private final ObjectSink sink;
@@ -74,7 +75,7 @@ final class BackgroundSink implements ObjectSink, AutoCloseable {
     }
 
     /**
-     * Waits until the sink has taken all.
+     * Waits until the sink has processed every object.
      *
      * @throws CompletionException with what the sink threw; it got nothing after that
      */
@@ -84,7 +85,7 @@ final class BackgroundSink implements ObjectSink, AutoCloseable {
             flush();
             last.join();
         } catch (CompletionException e) {
-            // Whoever runs out of memory is told so.
+            // Unwrapped, so that the caller can recognise an OutOfMemoryError.
             if (e.getCause() instanceof Error error) {
                 throw error;
             }

@@ -23,10 +23,13 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The view of a cluster from files of Kubernetes objects, as {@code kubectl get
- * nodes,pods,pv,pvc,... -o yaml} (or {@code json}) writes them. The order of files, documents and
- * items does not change the view. What storage systems answered over REST can stand among them, as
- * {@link StorageAnswers} says.
+ * Holdfast can answer questions without access to a cluster, from a dump: files of Kubernetes
+ * objects, as {@code kubectl get nodes,pods,pv,pvc,... -o yaml} (or {@code json}) writes them. This
+ * record is the result of reading one. It has the view, the snapshot of the cluster that all rules
+ * read, and says what was wrong or missing in the files.
+ *
+ * <p>The order of files, documents and items does not change the view. The files may also hold what
+ * storage systems answered over REST; see {@link StorageAnswers}.
  *
  * @param errors objects that could not be read, and are not in the view; policies among them
  * @param warnings what was read but looks wrong
@@ -36,11 +39,11 @@ import java.util.stream.Stream;
  * @param newest the newest time in the objects, about when they were read from the cluster
  * @param unreadable why files of folders and archives were left out
  * @param gaps what answers need and the files lack, each with the namespace that it concerns
- * @param only the namespaces of a bundle that may not have all
- * @param everyPod whether it has the pods of all namespaces, as far as anything tells
+ * @param only the namespaces that the files cover, if they may not cover all
+ * @param everyPod whether the dump has the pods of all namespaces, as far as anything tells
  * @param infos what {@code holdfast dump} noted, if it wrote some of the files
- * @param copies with {@link Options#copies}: what was read of the objects of the view, without the
- *     settings and the foreign annotations of pods
+ * @param copies with {@link Options#copies}: each object of the view, reduced to the fields that
+ *     were read. Pods lack their settings and the annotations of other tools
  */
 public record Dump(
         ClusterView view,
@@ -62,18 +65,23 @@ public record Dump(
      */
     public static final long MAX_BYTES = 4L << 30;
 
-    /** Whoever wants this kind wants settings, and also gets what each pod runs. */
+    /**
+     * A caller that names this kind in {@link Options#others} wants the settings of databases, so
+     * it also gets what each pod runs.
+     */
     public static final String CONFIG_MAP = "ConfigMap";
 
     /**
-     * How to read.
+     * How a dump is read.
      *
-     * @param profiles of storage systems, the first that names a driver speaks
+     * @param profiles the descriptions of storage systems; of several for one driver, the first is
+     *     used
      * @param others namespaced kinds that are wanted though no rule reads them, as {@link
      *     ObjectId#type}
      * @param maxBytes the most that one file or archive may expand to
      * @param copies whether {@link Dump#copies} are wanted
-     * @param servers are asked last, and their answers replace recorded ones
+     * @param servers the REST servers of storage systems. They are asked last, and their answers
+     *     replace recorded ones
      */
     public record Options(
             List<StorageProfile> profiles,
@@ -82,13 +90,13 @@ public record Dump(
             boolean copies,
             StorageServers servers) {
 
-        /** Without servers. */
+        /** Options that ask no REST server. */
         public Options(
                 List<StorageProfile> profiles, Set<String> others, long maxBytes, boolean copies) {
             this(profiles, others, maxBytes, copies, StorageServers.NONE);
         }
 
-        /** Without copies. */
+        /** Options that ask no REST server and keep no {@link Dump#copies}. */
         public Options(List<StorageProfile> profiles, Set<String> others, long maxBytes) {
             this(profiles, others, maxBytes, false);
         }
@@ -110,7 +118,10 @@ public record Dump(
                         .or(read::unread));
     }
 
-    /** Why objects that answers need may be missing, for whoever cannot answer "unknown". */
+    /**
+     * Returns why objects that answers need may be missing, for a caller that cannot answer
+     * "unknown".
+     */
     public List<String> lacks() {
         return Stream.concat(
                         gaps.stream().map(BundleGap::cause),
@@ -157,9 +168,9 @@ public record Dump(
     }
 
     /**
-     * Reads objects that somebody else has, as if they stood in a file.
+     * Reads objects that come from no file, such as those of a request or of an API server's lists.
      *
-     * @param objects hands them all to the sink that it is given
+     * @param objects hands all objects to the sink that it is given
      * @param others as in {@link Options}
      */
     public static Dump of(
@@ -167,7 +178,7 @@ public record Dump(
         return of(objects, new Options(profiles, others, MAX_BYTES));
     }
 
-    /** The same with all options. */
+    /** Reads the objects that {@code objects} hands to its sink, with these options. */
     public static Dump of(Consumer<ObjectSink> objects, Options options) {
         DumpCollector collector = new DumpCollector(options);
         try (BackgroundSink ahead = new BackgroundSink(collector)) {

@@ -37,27 +37,38 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Collects what the objects of a dump say, and makes the view when all are there. */
+/**
+ * Turns the objects of a dump, a cluster saved in files, into a {@link Dump}. An object may appear
+ * twice, and a file may turn out to be broken after its first objects were read. So {@link #accept}
+ * only parses and collects, and {@link #result} builds the view (the snapshot of the cluster) once
+ * all files are read.
+ */
 final class DumpCollector implements ObjectSink {
-    /** Of the files that are skipped so many are named. */
+    /** How many of the files without Kubernetes objects a warning names. */
     private static final int NAMED = 5;
 
     private final List<StorageProfile> profiles;
     private final Set<String> others;
     private final ObjectReader reader;
 
-    /** Whether the file of an object can be read to its end is known only later. */
+    /** The objects so far. Some are dropped later, if their file cannot be read to its end. */
     private final List<ObjectVersions.Seen> seen = new ArrayList<>();
 
     private final List<DumpFinding> errors = new ArrayList<>();
     private final List<DumpFinding> warnings = new ArrayList<>();
     private final Map<String, Integer> skipped = new TreeMap<>();
+
+    /** The files that have no Kubernetes objects. */
     private final List<String> foreign = new ArrayList<>();
+
     private final NewestTime newest = new NewestTime();
     private final StorageAnswers answers;
     private final Optional<ReadFields> copies;
     private final List<DumpInfo> infos = new ArrayList<>();
+
+    /** For each skipped kind, the kind that it may be a misspelling of. */
     private final Map<String, Optional<String>> meant = new HashMap<>();
+
     private final Set<BundleGap> misspelt = new LinkedHashSet<>();
 
     private final IdentityHashMap<ObjectVersions.Seen, ListedFact> listed = new IdentityHashMap<>();
@@ -131,6 +142,7 @@ final class DumpCollector implements ObjectSink {
         }
     }
 
+    /** Counts an object that no rule reads, and warns if its kind looks misspelt. */
     private void skip(ObjectId id, String file, int line) {
         skipped.merge(id.type(), 1, Integer::sum);
         meant.computeIfAbsent(id.type(), _ -> MisspeltKinds.meant(id))
@@ -175,6 +187,10 @@ final class DumpCollector implements ObjectSink {
         warnings.add(new DumpFinding(file, line, "", "", message));
     }
 
+    /**
+     * Drops what came from unreadable files, builds the view from the newest version of each
+     * object, and works out what the dump lacks.
+     */
     Dump result(BundleInventory files) {
         errors.removeIf(error -> files.isDropped(error.file()));
         warnings.removeIf(warning -> files.isDropped(warning.file()));
@@ -213,7 +229,8 @@ final class DumpCollector implements ObjectSink {
         answers.putInto(assembly);
         facts.addAll(answers.listed());
         facts.addAll(answers.snapshots());
-        // Other files without a BackingImage do not tell whether the cluster has none.
+        // Unless holdfast dump listed BackingImages, their absence does not show that there are
+        // none.
         if (!images.isEmpty() || infos.stream().anyMatch(DumpInfo::backingImages)) {
             facts.add(assembly.locate(images));
         }
@@ -253,6 +270,7 @@ final class DumpCollector implements ObjectSink {
                 copied);
     }
 
+    /** Returns the namespaces that the dump covers; empty if none is known to be left out. */
     private Optional<NavigableSet<String>> only(BundleInventory files, Set<String> withPods) {
         Optional<NavigableSet<String>> ofBundle = files.only(withPods);
         if (infos.stream().allMatch(info -> info.namespaces().isEmpty())) {
@@ -264,7 +282,10 @@ final class DumpCollector implements ObjectSink {
         return Optional.of(covered);
     }
 
-    /** Nobody can be asked to fix an object of a bundle, so it is unknown instead. */
+    /**
+     * Turns errors in the files of a support bundle into warnings and gaps, except for policies.
+     * Another tool wrote those files, so the user cannot be asked to fix them.
+     */
     private void excuseBundles(BundleInventory files) {
         Predicate<DumpFinding> excused =
                 error ->

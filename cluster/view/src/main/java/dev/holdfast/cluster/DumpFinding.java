@@ -10,15 +10,17 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Something in a dump that is not as it should be.
+ * An error or a warning about a dump, a cluster saved in files. It has the file, the line, the
+ * object and the field, so that the user can find the mistake. Control characters are escaped,
+ * because the text comes from the files and goes to a terminal.
  *
- * @param file where it stands
+ * @param file the file that has the mistake
  * @param line where the object begins, 0 when it is not one place
  * @param object the object as {@code Kind.group namespace/name}, empty when it is not one object
  * @param path the field, for example {@code spec.roles[0].survive}; empty for the object itself
  * @param message what is wrong
  * @param id the identity of the object, where it is one of Kubernetes
- * @param node the one that the object says it runs on
+ * @param node the node that the object says it runs on
  */
 public record DumpFinding(
         String file,
@@ -37,17 +39,20 @@ public record DumpFinding(
         path = Printable.escape(path);
     }
 
-    /** One that is about no Kubernetes object. */
+    /** Makes a finding that is about no Kubernetes object. */
     public DumpFinding(String file, int line, String object, String path, String message) {
         this(file, line, object, path, message, Optional.empty(), Optional.empty());
     }
 
-    /** One that is about this object. */
+    /** Makes a finding about one Kubernetes object. */
     public DumpFinding(String file, int line, ObjectId id, String path, String message) {
         this(file, line, id.toString(), path, message, Optional.of(id), Optional.empty());
     }
 
-    /** The same for an object that may name its node, whatever else is wrong with it. */
+    /**
+     * Returns this finding with the node from the object's {@code spec.nodeName}, if it has one,
+     * whatever else is wrong with the object.
+     */
     public DumpFinding in(Map<?, ?> tree) {
         return tree.get("spec") instanceof Map<?, ?> spec
                         && spec.get("nodeName") instanceof String name

@@ -21,10 +21,19 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Tells which of the objects that a dump lacks an answer needs, and for which namespaces. */
+/**
+ * A dump (a cluster saved in files) may lack objects, for example because a support bundle could
+ * not collect them. Not every such gap matters: missing claims change no answer in a namespace
+ * whose pods use none. This class notes what the dump has, and then selects the gaps that matter,
+ * each with the namespace that it concerns.
+ */
 final class DumpGaps {
+    /** The resources that every answer needs. The empty name stands for an unknown resource. */
     private final Set<String> always = new HashSet<>(Set.of("", "nodes", "pods"));
+
+    /** The resources that only namespaces with claims need. */
     private final Set<String> ofStorage = new HashSet<>(Set.of(VOLUMES, CLASSES));
+
     private final Set<String> withPods = new HashSet<>();
     private final Set<String> withSets = new TreeSet<>();
     private final Set<String> withClaims = new TreeSet<>();
@@ -45,7 +54,7 @@ final class DumpGaps {
                                         + (each.group().isEmpty() ? "" : "." + each.group())));
     }
 
-    /** What the resource of a {@code Kind.group} may be called. */
+    /** Returns the possible resource names of a {@code Kind.group}, whose plural is not known. */
     private static Stream<String> resources(String type) {
         String name = type.toLowerCase(Locale.ROOT);
         String kind = name.split("\\.", 2)[0];
@@ -96,6 +105,7 @@ final class DumpGaps {
         return gaps.stream().flatMap(this::concerned).distinct().toList();
     }
 
+    /** Returns a gap once for each namespace that it concerns; nothing if no answer is affected. */
     private Stream<BundleGap> concerned(BundleGap gap) {
         if (gap.resource().equals(SETS)) {
             return within(gap, gap.namespace(), withSets);

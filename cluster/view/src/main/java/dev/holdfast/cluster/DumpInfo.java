@@ -11,15 +11,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What {@code holdfast dump} knew besides the objects. It stands among them, so that answers from
- * the dump are as unknown as those from the cluster.
+ * When {@code holdfast dump} saves a cluster to a file, it may be unable to list some objects. A
+ * later reader would take them for absent. So the command writes this record among the objects, and
+ * answers from the dump say "unknown" wherever answers from the cluster would.
  *
- * @param namespaces those that were read; empty when none is known to be left out
- * @param everyPod whether it has the pods of all namespaces
+ * @param namespaces the namespaces that were read; empty when none is known to be left out
+ * @param everyPod whether the dump has the pods of all namespaces
  * @param unlisted resources with settings that could not be listed, {@code namespace/resource}
  * @param budgetsUnread why PodDisruptionBudgets may be missing
- * @param presets the names of those whose settings it has
- * @param classTerms whether it has all parameters of StorageClasses, as dumps since 0.7.0 do
+ * @param presets the names of the presets (descriptions of database software) whose settings the
+ *     dump has
+ * @param classTerms whether the dump has all parameters of StorageClasses; one from before 0.7.0
+ *     does not
  * @param backingImages whether Longhorn's BackingImages were listed
  */
 public record DumpInfo(
@@ -36,9 +39,9 @@ public record DumpInfo(
     /**
      * Objects that the cluster may have, and that were not read.
      *
-     * @param namespace whose databases they concern; empty: all
-     * @param needed whether answers about places are wrong without them
-     * @param hidesData whether they may be members, nodes or copies
+     * @param namespace the namespace whose databases they concern; empty: all
+     * @param needed whether answers about placement are wrong without them
+     * @param hidesData whether they may be database pods, nodes or copies of volumes
      */
     public record Lack(String cause, String namespace, boolean needed, boolean hidesData) {
         private Map<String, Object> tree() {
@@ -77,7 +80,7 @@ public record DumpInfo(
                 info.at("backingImages").flag());
     }
 
-    /** As an object of a dump that is judged as of this time. */
+    /** Returns this record as an object for a dump. The dump is judged as of the given time. */
     public Map<String, Object> tree(Optional<Instant> time) {
         Map<String, Object> tree = new TreeMap<>();
         tree.put("apiVersion", DataPlacementPolicy.GROUP + "/" + DataPlacementPolicy.VERSION);

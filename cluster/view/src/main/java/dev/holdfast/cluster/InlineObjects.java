@@ -17,14 +17,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kubernetes objects in a field of a request. Each method adds what it cannot read to {@code
- * problems}, with its path in the request.
+ * A request to the dry-run API can carry Kubernetes objects in a field: a whole cluster, or
+ * manifests to apply. This record reads such a field as files would be read. Each method adds what
+ * it cannot read to {@code problems}, with its path in the request.
  *
  * @param field for example {@code spec.state}
  * @param value one object or a List
  */
 public record InlineObjects(String field, Map<String, Object> value) {
-    /** Readers compare the items of these lists in pairs, before any budget counts. */
+    /**
+     * Lists whose length is limited. Readers compare their items in pairs, before any limit on the
+     * work of a request applies.
+     */
     private static final Set<String> OF_PODS =
             Set.of(
                     "containers",
@@ -53,7 +57,7 @@ public record InlineObjects(String field, Map<String, Object> value) {
     }
 
     /**
-     * The objects as a whole cluster.
+     * Reads the objects as the whole state of a cluster.
      *
      * @param others as in {@link Dump.Options}
      */
@@ -64,10 +68,10 @@ public record InlineObjects(String field, Map<String, Object> value) {
     }
 
     /**
-     * The objects as applied to a cluster.
+     * Reads the objects as manifests that would be applied to a cluster.
      *
-     * @param namespace of objects that name none
-     * @param use makes something of them; the errors that it finds are problems, too
+     * @param namespace the namespace of objects that name none
+     * @param use makes the result from the objects; the errors that it finds are problems, too
      */
     public <T> T asApplied(
             String namespace, Function<AppliedObjects, T> use, List<Problem> problems) {

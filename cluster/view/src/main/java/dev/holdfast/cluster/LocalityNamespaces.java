@@ -11,11 +11,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The namespaces whose pods without a policy are placed beside their volumes.
+ * Holdfast can place a pod on a node that has a copy of its volume, even if no policy selects the
+ * pod. This is called locality. This record says in which namespaces it applies.
  *
- * @param all whether those without the label {@link WellKnown#LOCALITY} are
- * @param never those whose pods must start without Holdfast, whatever their label says
- * @param aliases those of Holdfast's kube-scheduler. A pod of any other namespace may name one
+ * @param all whether it applies to namespaces without the label {@link WellKnown#LOCALITY}
+ * @param never the namespaces whose pods must start without Holdfast, whatever their label says
+ * @param aliases further names of Holdfast's kube-scheduler, such as {@code stork}. A pod of any
+ *     other namespace may name one
  */
 public record LocalityNamespaces(boolean all, Set<String> never, Set<String> aliases) {
 
@@ -27,7 +29,7 @@ public record LocalityNamespaces(boolean all, Set<String> never, Set<String> ali
         aliases = Set.copyOf(aliases);
     }
 
-    /** Without the namespaces of Kubernetes, of these storage systems, and some more. */
+    /** Excludes the namespaces of Kubernetes, those of the storage systems, and {@code more}. */
     public static LocalityNamespaces of(
             boolean all, List<StorageProfile> profiles, List<String> more) {
         Set<String> never = new HashSet<>(OF_KUBERNETES);
@@ -36,19 +38,22 @@ public record LocalityNamespaces(boolean all, Set<String> never, Set<String> ali
         return new LocalityNamespaces(all, never, Set.of());
     }
 
-    /** The same where the scheduler has these aliases. */
+    /** Returns a copy in which Holdfast's kube-scheduler has these further names. */
     public LocalityNamespaces withAliases(Set<String> names) {
         return new LocalityNamespaces(all, never, names);
     }
 
-    /** What holds for this namespace in particular. An unknown value of the label leaves it out. */
+    /**
+     * Returns a namespace's own mode; empty if the default applies. An unknown value of the label
+     * turns locality off.
+     */
     public Optional<DataLocality.Mode> modeOf(String namespace, Optional<String> label) {
         return never.contains(namespace)
                 ? Optional.of(DataLocality.Mode.Off)
                 : label.map(value -> DataLocality.Mode.of(value).orElse(DataLocality.Mode.Off));
     }
 
-    /** What holds before any label is known. */
+    /** Returns the modes that apply before any label is known. The empty name sets the default. */
     public List<Change.LocalityPut> defaults() {
         return Stream.concat(
                         never.stream()

@@ -5,7 +5,11 @@ import dev.holdfast.policy.document.NearestWord;
 import java.util.Map;
 import java.util.Optional;
 
-/** Tells a kind that no rule reads from a mistake in the name of one that is read. */
+/**
+ * Objects of kinds that no rule reads are skipped, so a typo such as {@code Statefulset} in an
+ * edited file would hide a database. This class recognises such near misses, so that the user gets
+ * a warning.
+ */
 final class MisspeltKinds {
     /** The kinds of Kubernetes that are read, with their API groups. */
     private static final Map<String, String> READ =
@@ -28,7 +32,8 @@ final class MisspeltKinds {
     private MisspeltKinds() {}
 
     /**
-     * The type that an unread object was probably meant to have. Other groups may have any kind.
+     * Returns the type that a skipped object was probably meant to have. Only the API groups of
+     * {@link #READ} are checked, because other groups may have any kind.
      */
     static Optional<String> meant(ObjectId id) {
         return NearestWord.to(id.kind(), READ.keySet())

@@ -12,14 +12,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest time in a dump, which tells when it was taken: nodes report every few minutes, and
- * objects say when they were created and changed.
+ * A dump (a cluster saved in files) must be judged as of the time when it was taken, or everything
+ * in it would look old. Most dumps do not state that time. This class estimates it as the newest
+ * time in the objects: nodes report every few minutes, and objects say when they were created and
+ * changed.
  */
 final class NewestTime {
     private static final List<String> OF_CONDITIONS =
             List.of("lastHeartbeatTime", "lastTransitionTime");
 
-    /** Twice the time after which a kubelet reports at the latest. */
+    /** Twice the longest interval between two status updates of a kubelet. */
     private static final Duration HEARTBEATS = Duration.ofMinutes(10);
 
     private final List<Instant> observed = new ArrayList<>();
@@ -40,7 +42,7 @@ final class NewestTime {
         }
     }
 
-    /** What is no time is the business of whoever reads the field. */
+    /** Notes a timestamp. Any other value is ignored; the reader of that field reports it. */
     private void see(@Nullable Object value) {
         if (value instanceof String text && !isOlder(text)) {
             try {
@@ -55,7 +57,10 @@ final class NewestTime {
         }
     }
 
-    /** Times in UTC of one length are in the order of their letters; to parse each takes longer. */
+    /**
+     * Compares as text, which is faster than parsing: UTC times of equal length sort
+     * alphabetically.
+     */
     private boolean isOlder(String text) {
         return text.length() == written.length()
                 && text.endsWith("Z")
@@ -63,12 +68,17 @@ final class NewestTime {
                 && text.compareTo(written) <= 0;
     }
 
-    /** Notes the time of a report. Its writer's clock may be wrong. */
+    /**
+     * Notes the time of a DataReport. It is kept apart, because its writer's clock may be wrong.
+     */
     void seeReport(Instant time) {
         observed.add(time);
     }
 
     /**
+     * Returns the newest time. A report's time counts only up to {@link #HEARTBEATS} after the
+     * newest other time, or not beyond it at all if that time is exact.
+     *
      * @param exact whether the dump states when it was made
      */
     Optional<Instant> get(boolean exact) {

@@ -8,8 +8,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The CSI drivers of nodes. One is missing only on a node that has a CSINode, and only while
- * another node lists it.
+ * A pod cannot mount a volume on a node where the volume's CSI driver does not run. This class
+ * tracks the drivers that each CSINode lists, and tells which ones a node lacks. A driver counts as
+ * missing only on a node that has a CSINode, and only while another node lists it.
  */
 final class NodeDrivers {
     private final Map<String, Set<String>> byNode = new HashMap<>();
@@ -20,7 +21,8 @@ final class NodeDrivers {
     private boolean trusted = true;
 
     /**
-     * Returns whether other nodes change, too: a driver has its first node, or has lost its last.
+     * Sets the drivers of a node. Returns whether other nodes change, too: a driver has its first
+     * node, or has lost its last.
      *
      * @param listed null if the node has no CSINode
      */
@@ -38,7 +40,7 @@ final class NodeDrivers {
         return !known.equals(counts.keySet());
     }
 
-    /** Returns whether that is a change. */
+    /** Sets whether the CSINodes can be believed, and returns whether that is a change. */
     boolean trust(boolean now) {
         boolean changed = now != trusted;
         trusted = now;

@@ -13,20 +13,22 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Chooses among the versions of an object that a dump has more than once. The order of the files
- * does not decide.
+ * A dump (a cluster saved in files) may have an object more than once, for example from two runs of
+ * kubectl. This class takes the version with the highest resourceVersion, so that the order of the
+ * files does not decide. If the versions differ and nothing says which is newer, it reports an
+ * error.
  *
- * @param ofBundle whether a file is of a bundle, in which objects often stand twice
+ * @param ofBundle tests whether a file belongs to a support bundle, where duplicates are usual
  */
 record ObjectVersions(
         Predicate<String> ofBundle, Consumer<DumpFinding> errors, Consumer<DumpFinding> warnings) {
     private static final Pattern VERSION = Pattern.compile("[0-9]{1,18}");
 
     /**
-     * An object where it was read.
+     * One occurrence of an object in a file.
      *
-     * @param version 0 if it states none
-     * @param copy what was read of it, if somebody wants that
+     * @param version its resourceVersion; 0 if it states none
+     * @param copy the fields that were read of it, if the caller wants them
      */
     record Seen(
             ObjectId id,
@@ -50,7 +52,9 @@ record ObjectVersions(
         return 0;
     }
 
-    /** Each object once, in the order of identities; none whose newest versions differ. */
+    /**
+     * Returns each object once, sorted by identity. One whose newest versions conflict is left out.
+     */
     List<Seen> newest(List<Seen> all) {
         List<Seen> ordered = new ArrayList<>(all);
         ordered.sort(Comparator.comparing(Seen::id).thenComparingLong(each -> -each.version));

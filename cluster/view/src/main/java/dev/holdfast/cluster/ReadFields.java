@@ -19,16 +19,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies what readers have read of objects. Where they read all of a place that may hold a
- * credential, because they cannot know yet who needs it, the copy has nothing of it.
+ * {@code holdfast dump} writes a file that people pass on, so it must not leak credentials. This
+ * class reduces each object to the fields that Holdfast's readers have used.
+ *
+ * <p>The readers take some fields whole, such as a container's environment, because they cannot
+ * know yet which parts are needed. Such a field may hold a credential, so the copy has nothing of
+ * it.
  */
 final class ReadFields {
     private static final List<String> SETTINGS = List.of("env", "envFrom", "command", "args");
     private static final Pattern CODE = Pattern.compile(" HF1[0-9]*");
 
     /**
-     * What the plug-ins of Kubernetes say. These clauses quote nothing but the key of a taint,
-     * which the dump has anyway.
+     * The clauses that kube-scheduler's own plug-ins write into a pod's condition. They quote
+     * nothing but the key of a taint, which the dump has anyway.
      */
     private static final Pattern USUAL =
             Pattern.compile(
@@ -36,7 +40,9 @@ final class ReadFields {
 
     private final List<StorageProfile> profiles;
 
-    /** The pods of a workload are much alike, and share their equal parts. */
+    /**
+     * One instance of each equal value. This saves memory, since the pods of a workload are alike.
+     */
     private final Map<Object, Object> shared = new HashMap<>();
 
     ReadFields(List<StorageProfile> profiles) {
@@ -44,9 +50,9 @@ final class ReadFields {
     }
 
     /**
-     * The fields that the readers used; empty if it says nothing.
+     * Returns the fields of an object that the readers used; empty if it gave no fact.
      *
-     * @param listed whether it also has a fact that only commands read
+     * @param listed whether the object also has a fact that only commands read
      */
     Map<String, Object> of(TracedTree object, ObservedObject fact, boolean listed) {
         switch (fact) {
@@ -76,11 +82,12 @@ final class ReadFields {
         return copy;
     }
 
-    /** People tell containers by their names. */
+    /** Keeps the names of containers, by which people tell them apart. */
     private static void keepNames(TracedTree object, String spec) {
         object.at(ValuePath.of(spec + ".containers[name].name")).forEach(TracedTree::keep);
     }
 
+    /** Removes free text from a pod or a template: settings, foreign annotations and messages. */
     private static void pod(Map<String, Object> pod) {
         at(at(pod, "metadata"), "annotations").keySet().removeIf(key -> !isOurs(key));
         // Only whether there is a reason counts, and a person may write anything there.
@@ -111,7 +118,9 @@ final class ReadFields {
                 || annotation.equals(PodReader.MIRROR);
     }
 
-    /** kube-scheduler's message may quote any plug-in. */
+    /**
+     * Keeps only Holdfast's reason codes of a message, since kube-scheduler may quote any plug-in.
+     */
     private static String codes(Object message) {
         return CODE.matcher(message.toString())
                 .results()
@@ -119,6 +128,10 @@ final class ReadFields {
                 .collect(Collectors.joining());
     }
 
+    /**
+     * Keeps the {@link #USUAL} clauses of a message, and replaces the others with dots and their
+     * codes.
+     */
     private static String usualClauses(String message) {
         return Stream.of(message.split("(?<=[:,.]) (?!})", -1))
                 .map(clause ->
@@ -136,7 +149,7 @@ final class ReadFields {
                 : List.of();
     }
 
-    @SuppressWarnings("unchecked") // Traced makes no other maps.
+    @SuppressWarnings("unchecked") // TracedTree makes no other maps.
     private static Map<String, Object> fields(@Nullable Object value) {
         return value instanceof Map ? (Map<String, Object>) value : new TreeMap<>();
     }

@@ -29,9 +29,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What storage systems answer over REST, now or as recorded in a dump: objects of the kind {@code
- * StorageAnswer} with the name of the profile ({@code source}), of its request ({@code request})
- * and the body ({@code answer}). All pages are to be in one body.
+ * Some storage systems, such as LINSTOR, tell where the copies of volumes are only over REST. This
+ * class gets their answers, from a server or as recorded in a dump, and enters them in the view,
+ * the snapshot of the cluster.
+ *
+ * <p>A recorded answer is an object of the kind {@code StorageAnswer}. It has the name of the
+ * storage profile ({@code source}), the name of the profile's request ({@code request}) and the
+ * body ({@code answer}). All pages must be in one body.
  */
 final class StorageAnswers {
     static final String KIND = "StorageAnswer";
@@ -40,7 +44,10 @@ final class StorageAnswers {
     private final List<Answer> given = new ArrayList<>();
     private final Consumer<DumpFinding> errors;
     private final Consumer<DumpFinding> warnings;
+
+    /** The objects in the answers: by profile, then by request, then by the object's key. */
     private final Map<String, Map<String, Map<String, Map<?, ?>>>> answers = new TreeMap<>();
+
     private final Map<String, String> files = new HashMap<>();
 
     /** By profile, why an answer is missing that another attempt may get. */
@@ -55,7 +62,10 @@ final class StorageAnswers {
         this.warnings = warnings;
     }
 
-    /** As {@link ViewAssembly#ask}. After an answer that cannot be read, no server is believed. */
+    /**
+     * Asks the servers again, for {@link ViewAssembly#ask}. After an answer that cannot be read, no
+     * server is believed.
+     */
     static ViewAssembly.Answered askAgain(
             Dump.Options options, ViewAssembly assembly, Set<ObjectId> before) {
         List<StorageProfile> asked =
@@ -89,7 +99,9 @@ final class StorageAnswers {
         given.removeIf(each -> files.test(each.file));
     }
 
-    /** What only plans want to know of the answers that {@link #putInto} has read. */
+    /**
+     * Returns the labels of LINSTOR's nodes, which only plans need. Call {@link #putInto} first.
+     */
     List<ListedFact> listed() {
         return answers
                 .getOrDefault(VolumeLayout.LINSTOR, Map.of())
@@ -128,7 +140,10 @@ final class StorageAnswers {
         return copies;
     }
 
-    /** Asks the server of a profile, or has its volumes say how to name it. */
+    /**
+     * Asks the server of a profile. If a needed server was not named and nothing is recorded, the
+     * profile's volumes get a cause that says which option names it.
+     */
     private void ask(StorageProfile profile, Set<String> usedDrivers, ViewAssembly assembly) {
         Predicate<Answer> own = each -> profile.name().equals(each.object.get("source"));
         try {
@@ -215,7 +230,9 @@ final class StorageAnswers {
         return options.profiles().stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
-    /** Enters what all answers say together, and returns the objects that they speak of. */
+    /**
+     * Asks the servers, enters all answers in the view, and returns the objects that they describe.
+     */
     Set<ObjectId> putInto(ViewAssembly assembly) {
         Set<ObjectId> objects = new HashSet<>();
         Set<String> usedDrivers = new HashSet<>();

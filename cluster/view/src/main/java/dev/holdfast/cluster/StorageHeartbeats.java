@@ -11,8 +11,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signs of life of the storage on nodes. What counts is how long we saw the same sign on our own
- * clock; while the source of the signs is silent itself, that time does not run.
+ * Some storage systems show that they run on a node by a heartbeat, a value that keeps changing.
+ * When the storage there dies, the value only stops changing. This class detects that.
+ *
+ * <p>It measures on Holdfast's own clock how long a value has stayed the same, so clock skew does
+ * not matter. That time does not run while Holdfast's data about the storage system is not fresh,
+ * or a broken watch would make every node look down.
  */
 final class StorageHeartbeats {
     private final Map<Key, Pulse> pulses = new HashMap<>();
@@ -21,9 +25,9 @@ final class StorageHeartbeats {
     private boolean running;
 
     /**
-     * Enters the signs that an object gives now.
+     * Enters the heartbeats that an object has now.
      *
-     * @return the profiles for which it gives none in time
+     * @return the storage profiles for which the object's heartbeat is overdue
      */
     Set<String> enter(ObjectId id, List<StorageFact.NodeOf> facts) {
         Set<String> silent = new HashSet<>();
@@ -46,7 +50,7 @@ final class StorageHeartbeats {
         return silent;
     }
 
-    /** Whether the signs of a profile can be heard. */
+    /** Sets whether the heartbeats of a storage profile reach Holdfast. */
     void hear(String profile, boolean heard) {
         if (heard) {
             unheard.remove(profile);
@@ -55,7 +59,7 @@ final class StorageHeartbeats {
         }
     }
 
-    /** The objects that were not silent until now. */
+    /** Advances the clock, and returns the objects whose heartbeat has just become overdue. */
     List<ObjectId> tick(long nanos) {
         long passed = running ? nanos - now : 0;
         now = nanos;
@@ -81,5 +85,6 @@ final class StorageHeartbeats {
 
     private record Key(ObjectId id, String profile) {}
 
+    /** A heartbeat's last value, when it was first seen, and whether the next one is overdue. */
     private record Pulse(StorageFact.Beat beat, long since, boolean silent) {}
 }

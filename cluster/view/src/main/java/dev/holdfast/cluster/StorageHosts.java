@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The nodes on which storage systems have disks. A system that names no such node, or that cannot
- * be read, may have copies anywhere.
+ * A storage system often has disks on only some nodes, and no copy of a volume can lie on the
+ * others. This class tracks the nodes with disks for each system. A system that names no such node,
+ * or that cannot be read, may have copies anywhere.
  */
 final class StorageHosts {
     private final List<StorageProfile> profiles;
@@ -27,7 +28,7 @@ final class StorageHosts {
         this.profiles = profiles.stream().filter(profile -> profile.copies().isPresent()).toList();
     }
 
-    /** Takes what an object said before, and what it says now. */
+    /** Replaces what an object of a storage system said about nodes with what it says now. */
     void replace(List<StorageFact.NodeOf> before, List<StorageFact.NodeOf> now) {
         before.forEach(fact -> of(fact.profile()).remove(fact.node()));
         now.stream()

@@ -5,10 +5,13 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 
-/** The REST servers of storage systems, for whoever reads a cluster once. */
+/**
+ * Some storage systems tell where the copies of volumes are only over REST. A command that reads a
+ * cluster once asks their servers through this interface, if the user has named them.
+ */
 public interface StorageServers {
 
-    /** None is asked, and none can be. */
+    /** Asks no server, and offers no option to name one. */
     StorageServers NONE =
             new StorageServers() {
                 @Override
@@ -23,12 +26,16 @@ public interface StorageServers {
             };
 
     /**
-     * The answer to each request of a profile, by its name; empty if the user named no server.
+     * Sends a storage profile's requests, and returns the answers by request name; empty if the
+     * user named no server.
      *
-     * @throws IOException when a server that was named does not give all of them
+     * @throws IOException when a server that was named does not answer all requests
      */
     Optional<Map<String, Object>> ask(StorageProfile profile) throws IOException;
 
-    /** The option that names the server of a profile, to be typed. */
+    /**
+     * Returns the command-line option that names the server of a profile, as the user would type
+     * it.
+     */
     Optional<String> option(StorageProfile profile);
 }

@@ -24,9 +24,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Puts a view together from what single objects say, in any order, with one step per object that
- * does not depend on the size of the cluster. Not thread-safe: one writer owns it, and hands out
- * the immutable {@link #view}.
+ * Holdfast's rules read a {@link ClusterView}, an immutable snapshot of the cluster. Its objects
+ * arrive one by one and in any order, from files or from watches. This class builds the view from
+ * them, and joins nodes and volumes with what their storage systems say. The work for one object
+ * does not depend on the size of the cluster.
+ *
+ * <p>Not thread-safe: one writer owns it, and hands out the immutable {@link #view}.
  */
 public final class ViewAssembly {
     private final Consumer<Change> listener;
@@ -38,9 +41,10 @@ public final class ViewAssembly {
     private ClusterView view = ClusterView.EMPTY;
 
     /**
-     * An empty cluster.
+     * Starts with an empty cluster.
      *
-     * @param profiles how storage systems list copies; of several for one driver the first speaks
+     * @param profiles how storage systems list the copies of volumes; of several for one driver,
+     *     the first is used
      * @param listener told of every change that made a new view
      */
     public ViewAssembly(List<StorageProfile> profiles, Consumer<Change> listener) {
@@ -79,8 +83,8 @@ public final class ViewAssembly {
             }
             case ObservedObject.OfStorageClass(var read) -> {
                 volumes.installed(read.provisioner());
-                // What a storage system lists stands above the annotation, also for volumes to
-                // come.
+                // The copies that a storage system lists override the class's annotation, also for
+                // future volumes.
                 var storageClass =
                         volumes.listsCopiesOf(read.provisioner()) ? read.withoutStored() : read;
                 if (!storageClass.equals(view.storageClass(storageClass.name()))) {
@@ -116,7 +120,7 @@ public final class ViewAssembly {
         }
     }
 
-    /** Enters a policy that cannot be followed yet; one that stood under its name goes on to. */
+    /** Enters a policy that cannot be followed yet. An earlier version of it stays in force. */
     public void put(PendingPolicy policy) {
         if (!policy.equals(view.pendingPolicy(policy.namespace(), policy.name()))) {
             apply(new Change.PolicyPending(policy));
@@ -124,8 +128,8 @@ public final class ViewAssembly {
     }
 
     /**
-     * Enters what objects of storage systems say now, nothing where they are gone. Each volume and
-     * each node changes at most once.
+     * Enters what objects of storage systems say now. A deleted object has no facts. Each volume
+     * and each node changes at most once.
      */
     public void put(Map<ObjectId, List<StorageFact>> facts) {
         nodes.put(facts);
@@ -133,14 +137,14 @@ public final class ViewAssembly {
         volumes.put(facts);
     }
 
-    /** Enters what presets know about a namespace. */
+    /** Enters what presets, the descriptions of database software, have found in a namespace. */
     public void put(String namespace, DatabaseFacts facts) {
         if (!facts.equals(view.facts(namespace))) {
             apply(new Change.FactsPut(namespace, facts));
         }
     }
 
-    /** Switches locality on or off. */
+    /** Sets whether the pods of a namespace are placed beside their volumes. */
     public void put(Change.LocalityPut change) {
         if (!change.mode().equals(view.ownLocality(change.namespace()))) {
             apply(change);
@@ -152,12 +156,15 @@ public final class ViewAssembly {
         apply(new Change.AliasesPut(names));
     }
 
-    /** Sets how a namespace is protected. */
+    /** Sets the enforcement of a namespace's generated policies; empty if it is not protected. */
     public void protect(String namespace, Optional<Enforcement> enforcement) {
         apply(new Change.ProtectionPut(namespace, enforcement));
     }
 
-    /** As {@link Change.HalfRead}. */
+    /**
+     * Sets whether objects of a namespace may be missing from the view; see {@link
+     * Change.HalfRead}.
+     */
     public void halfRead(String namespace, boolean half) {
         if (half ? halfRead.add(namespace) : halfRead.remove(namespace)) {
             apply(new Change.HalfRead(namespace, half));
@@ -207,7 +214,10 @@ public final class ViewAssembly {
         }
     }
 
-    /** The view does not follow a kept policy that gives way to a person's, but has it still. */
+    /**
+     * Whether the view has this generated policy. It keeps one even while a person's policy
+     * overrides it, and {@link ClusterView#policy} does not return it then.
+     */
     private boolean isKept(ObjectId id) {
         return view.kept(id.namespace()).stream().anyMatch(it -> it.name().equals(id.name()));
     }
@@ -226,23 +236,24 @@ public final class ViewAssembly {
     }
 
     /**
-     * Sets whether CSINodes count; they do at first. Those that may no longer be read go out of
-     * date.
+     * Sets whether CSINodes are believed, as they are at first. They go out of date when Holdfast
+     * may no longer read them.
      */
     public void trustDrivers(boolean trusted) {
         nodes.trustDrivers(trusted);
     }
 
-    /** Sets how far a copy source can be trusted; it is fresh at first. */
+    /** Sets how far a storage system's objects can be believed. They are fresh at first. */
     public void trust(StorageProfile profile, CopyIndex.Trust trust) {
         volumes.trust(profile, trust);
         nodes.trust(profile, trust);
     }
 
     /**
-     * Tells the time, by which signs of life are missed; without it none ever is.
+     * Advances the clock by which the heartbeats of storage nodes become overdue. Without calls,
+     * none ever does.
      *
-     * @param nanos of one clock that only goes forward
+     * @param nanos the time on a monotonic clock
      */
     public void tick(long nanos) {
         nodes.tick(nanos);
@@ -262,17 +273,17 @@ public final class ViewAssembly {
     }
 
     /**
-     * The objects that speak of the copies of some volumes, and of their disks. The set is the
-     * caller's.
+     * Returns the storage systems' objects that describe the copies of some volumes, and their
+     * disks. The caller may change the set.
      */
     public Set<ObjectId> objectsOfCopies(Collection<String> names) {
         return volumes.objectsOfCopies(names);
     }
 
     /**
-     * Asks the servers of storage systems, and returns what they speak of.
+     * Asks the REST servers of storage systems, and enters their answers.
      *
-     * @param before what they spoke of last time
+     * @param before the objects of the last answers, which the new ones replace
      */
     public Answered ask(Dump.Options options, Set<ObjectId> before) {
         return StorageAnswers.askAgain(options, this, before);
@@ -281,7 +292,7 @@ public final class ViewAssembly {
     /**
      * What the servers of storage systems have answered.
      *
-     * @param objects those that are in the view now
+     * @param objects the objects of the answers, which are in the view now
      * @param snapshots the facts about snapshots, which are not in the view
      */
     public record Answered(Set<ObjectId> objects, List<ListedFact> snapshots) {}

@@ -21,16 +21,18 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files of one tar or zip archive, within limits. Nothing is written to disk, no link is
- * followed, and an archive in the archive stays closed.
+ * Support bundles and backups come as tar or zip archives, which may be damaged or made to expand
+ * without end. This class hands the files of one archive to a visitor, within limits on their
+ * number, names and size. Nothing is written to disk, no link is followed, and an archive inside
+ * the archive is not opened.
  */
 final class Archive {
     static final int MAX_ENTRIES = 250_000;
 
-    /** The library keeps a long name in memory, however long it is. */
+    /** Limits a tar header, because the library keeps a name in memory however long it is. */
     private static final int LONGEST_HEADER = 1 << 18;
 
-    /** Each name is kept and searched. No bundle has longer ones. */
+    /** Limits a file's name, because each is kept and searched. No real bundle has longer ones. */
     private static final int LONGEST_NAME = 1024;
 
     private static final int BLOCK = 512;
@@ -42,7 +44,7 @@ final class Archive {
     private boolean empty = true;
 
     /**
-     * @param maxBytes the most that all of it may expand to
+     * @param maxBytes the most that the whole archive may expand to
      */
     Archive(String name, long maxBytes, BundleFile.Visitor visitor) {
         this.name = name;
@@ -50,7 +52,7 @@ final class Archive {
         this.visitor = visitor;
     }
 
-    /** Of the first bytes of a file, one character for each. */
+    /** Whether a file is a tar archive, judged by its first bytes with one character for each. */
     static boolean isTar(String start) {
         return start.startsWith("ustar\0", 257) || start.startsWith("ustar  \0", 257);
     }
@@ -82,7 +84,8 @@ final class Archive {
                 end = Math.ceilDiv(bytes.count(), BLOCK) * BLOCK;
                 bytes.limit(end + LONGEST_HEADER);
             }
-            // gzip has its checksum at the end, and tar a block of zeros.
+            // Read to the end to detect truncation: gzip has its checksum there, and tar a block of
+            // zeros.
             bytes.limit(maxBytes);
             bytes.transferTo(OutputStream.nullOutputStream());
             if (bytes.count() < end + BLOCK) {
@@ -115,12 +118,12 @@ final class Archive {
         requireFiles();
     }
 
-    /** Some programs of Windows write backslashes. */
+    /** Returns an entry's path with slashes. Some Windows programs write backslashes. */
     private static String path(ZipEntry entry) {
         return entry.getName().replace('\\', '/');
     }
 
-    /** {@link ZipFile} does not compare the checksum. */
+    /** Verifies an entry's checksum at its end, which {@link ZipFile} does not do. */
     private static InputStream checked(InputStream in, long checksum) {
         return new CheckedInputStream(in, new CRC32()) {
             @Override

@@ -11,7 +11,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Undoes what the makers of bundles do to objects, as far as that can be done. */
+/**
+ * Tools that collect support bundles alter the objects that they save. Troubleshoot redacts values
+ * and may omit the kind, and Rancher's kit writes {@code "null"} for empty values. This class
+ * undoes that as far as possible, so that the usual readers accept the objects.
+ */
 final class BundleDialect {
     /** What Troubleshoot writes instead of a value that it redacts. */
     private static final String HIDDEN = "***HIDDEN***";
@@ -19,7 +23,7 @@ final class BundleDialect {
     private static final Pattern UNQUOTED =
             Pattern.compile("(\\s*+(?:- )*+(?:[\\w./-]++: )?)(\\*\\*\\*HIDDEN\\*\\*\\*.*)(\\R?)");
 
-    /** Rancher's kit writes it for null and for the empty string alike. */
+    /** What Rancher's kit writes for null and for the empty string alike. */
     private static final String NULL = "null";
 
     /** Maps in which a key with an empty value means something. */
@@ -41,7 +45,10 @@ final class BundleDialect {
 
     private BundleDialect() {}
 
-    /** Troubleshoot redacts text, and a value of YAML that begins with a star is an alias. */
+    /**
+     * Quotes the redacted values in Troubleshoot's YAML. They begin with a star, so a parser would
+     * take them for aliases.
+     */
     static InputStream text(BundlePath place, String path, InputStream in) {
         if (place.maker() != BundleTool.TROUBLESHOOT || path.endsWith(".json")) {
             return in;
@@ -61,12 +68,12 @@ final class BundleDialect {
         };
     }
 
-    /** Whether the objects of this place need not say what they are. */
+    /** Whether a file's path tells the kind of its objects, so that they need not state it. */
     static boolean tellsKind(BundlePath place) {
         return TYPES.containsKey(place.resource());
     }
 
-    /** The object as the API server had it; without a kind if nothing tells it. */
+    /** Returns an object as the API server had it; without a kind if nothing tells it. */
     static Map<String, Object> object(BundlePath place, Map<String, Object> written) {
         Map<String, Object> object =
                 place.maker() == BundleTool.RANCHER ? withoutNulls(written, false) : written;
@@ -78,7 +85,10 @@ final class BundleDialect {
         return object;
     }
 
-    /** Whether the name of an object, the node of a pod or the place of a node is redacted. */
+    /**
+     * Whether an object's name or namespace, a pod's node, or a node's zone, region or rack is
+     * redacted.
+     */
     static boolean hidesItsPlace(Map<String, Object> object) {
         Map<?, ?> metadata = at(object, "metadata");
         Stream<?> places =

@@ -7,10 +7,11 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * A file of a folder or an archive. Its names are only text: nothing is opened or written by them.
+ * One file of a folder or an archive that is read as a dump. Its names are only text: nothing is
+ * opened or written by them, so a hostile path in an archive does no harm.
  *
- * @param name what messages call it
- * @param path with slashes; it begins with the name of the folder or archive
+ * @param name what messages call the file
+ * @param path the file's path with slashes, beginning with the name of the folder or archive
  */
 record BundleFile(String name, String path, Content content) {
     static final String NONE = "has no .yaml, .yml or .json file, nor one with .gz";
@@ -25,7 +26,7 @@ record BundleFile(String name, String path, Content content) {
         InputStream open() throws IOException;
     }
 
-    /** Takes the entries one by one. */
+    /** Receives the files of a folder or an archive one by one. */
     interface Visitor {
         void visit(BundleFile entry) throws UnreadableDocumentException;
     }

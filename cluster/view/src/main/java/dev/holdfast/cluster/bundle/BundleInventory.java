@@ -22,9 +22,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What was learnt about the files of a dump while they were read, besides their objects. */
+/**
+ * A folder or an archive may hold only part of a cluster: a file is empty or broken, or a tool
+ * collected only some namespaces. An answer that took the missing objects for absent could be
+ * wrong. While the files are read, this class records which tool wrote them and which could not be
+ * used. From that it derives the {@link #gaps} and the namespaces that are covered.
+ *
+ * <p>A bundle here is the output of any {@link BundleTool}, such as a support bundle or a backup.
+ */
 public final class BundleInventory {
-    /** Each cluster has them, and nobody picks them for a bundle of some namespaces. */
+    /**
+     * Namespaces that show that a bundle was meant to have all. Every cluster has them, and nobody
+     * picks them for a bundle of some namespaces.
+     */
     private static final List<String> SIGNS_OF_ALL = List.of("kube-public", "kube-node-lease");
 
     /**
@@ -37,47 +47,58 @@ public final class BundleInventory {
     private static final Pattern IN_CLUSTER_INFO =
             Pattern.compile("(?:([^/]+)/)?([a-z-]+)\\.(json|yaml)\\z");
 
-    /** Paths in any folder that say that the file has nothing that is read. */
+    /** Paths that show, in any folder, that the file has nothing that Holdfast reads. */
     private static final Pattern NOT_NEEDED =
             Pattern.compile(
                     "/(pod-?)?logs?/|/(events?|logs?|services|endpoints|endpointslices|secrets|leases|ingress(es)?|deployments|replicasets|daemonsets|jobs|cronjobs"
                             + "|serviceaccounts|(cluster)?role(binding)?s|networkpolicies|horizontalpodautoscalers|replicationcontrollers|controllerrevisions|podtemplates|ingressclasses|customresourcedefinitions|apiservices|[a-z]+webhookconfigurations|certificatesigningrequests)"
                             + "(\\.[a-z0-9.]+)?(/[^/]+)?\\z");
 
-    /** Names in any folder that promise objects. */
+    /**
+     * File names that show, in any folder, that the file should have objects that Holdfast reads.
+     */
     private static final Pattern NEEDED =
             Pattern.compile(
                     "/([^/]*[^a-z/])?(nodes|pods|pvs?|pvcs?|persistentvolume(claim)?s|statefulsets|sts|storageclasses|dataplacementpolicies|datareports)([^a-z/][^/]*)\\z");
 
-    /** So many are told apart. */
+    /** The most gaps that are recorded one by one. Further ones become {@link #ANYTHING}. */
     static final int MOST_GAPS = 10_000;
 
     private static final BundleGap ANYTHING =
             new BundleGap("", "", "the bundle lacks more than can be named");
 
     private final Set<BundleTool> makers = EnumSet.noneOf(BundleTool.class);
+
+    /** The tool of each bundle, by the path of the bundle's top folder. */
     private final Map<String, BundleTool> roots = new HashMap<>();
+
     private final Map<String, BundlePath> places = new HashMap<>();
+
+    /** The namespaces whose pods a tool has listed. */
     private final Set<String> collected = new HashSet<>();
+
+    /** The namespaces of which a bundle has the Namespace object. */
     private final Set<String> existing = new HashSet<>();
+
     private final Map<String, Failure> unreadable = new LinkedHashMap<>();
 
-    /** The path of each such file, by its name. */
+    /** The path of each file without Kubernetes objects, by its name. */
     private final Map<String, String> withoutObjects = new LinkedHashMap<>();
 
     /** The path of each empty file, by its name. */
     private final Map<String, String> empty = new LinkedHashMap<>();
 
-    /** The same for files with objects whose kind nothing tells. */
+    /** The path of each file that has an object of unknown kind, by its name. */
     private final Map<String, String> withoutKind = new LinkedHashMap<>();
 
     private final Set<BundleGap> gaps = new LinkedHashSet<>();
 
     private record Failure(String path, UnreadableDocumentException cause) {}
 
-    /** Of objects that stood in no file. */
+    /** Makes an empty inventory, which also serves for objects that came from no file. */
     public BundleInventory() {}
 
+    /** Notes a file, and what its path tells about the tool and the collected namespaces. */
     void found(BundleFile entry, Optional<BundlePath> place) {
         Matcher sign = OF_CLUSTER_INFO.matcher(entry.path());
         if (place.isPresent()) {
@@ -98,6 +119,9 @@ public final class BundleInventory {
         }
     }
 
+    /**
+     * Notes a log file if {@code kubectl cluster-info dump} wrote it, which its first line shows.
+     */
     void foundLogs(BundleFile entry) {
         try (InputStream in = entry.content().open()) {
             byte[] start = in.readNBytes(WithoutLogs.START.length());
@@ -150,7 +174,10 @@ public final class BundleInventory {
         return collected.contains(namespace);
     }
 
-    /** An object of a file that {@link #isOfBundle is of a bundle} is left out. */
+    /**
+     * Records a gap for an object that was left out, if its file {@link #isOfBundle is of a
+     * bundle}.
+     */
     public void spoiled(String file, String why) {
         @Nullable BundlePath place = places.get(key(file));
         if (place != null) {
@@ -186,7 +213,10 @@ public final class BundleInventory {
         return makers.stream().findFirst().map(BundleTool::product);
     }
 
-    /** What files may have held that were not read, and what was not collected; of any kind. */
+    /**
+     * Returns all gaps, whether or not an answer needs the objects: what the tool could not
+     * collect, and what unusable files may have held.
+     */
     public List<BundleGap> gaps() {
         List<BundleGap> all = new ArrayList<>(gaps);
         unreadable.forEach((file, failure) ->
@@ -209,9 +239,9 @@ public final class BundleInventory {
     }
 
     /**
-     * What a file may have held.
+     * Returns what an unusable file may have held; empty if its path shows that it does not matter.
      *
-     * @param anywhere whether it counts even in a folder of other things
+     * @param anywhere whether the file counts even in a folder of logs or other unrelated files
      */
     private Optional<BundleGap> gap(String file, String path, String cause, boolean anywhere) {
         @Nullable BundlePath place = places.get(key(file));
@@ -235,12 +265,12 @@ public final class BundleInventory {
                 : Optional.of(new BundleGap("", "", cause));
     }
 
-    /** Findings name their files so. */
+    /** Escapes a file's name as findings do, so that the name in a finding can be looked up. */
     private static String key(String file) {
         return Printable.escape(file);
     }
 
-    /** The innermost bundle that has this path. */
+    /** Returns the top folder of the innermost bundle that has this path. */
     private Optional<String> root(String path) {
         for (int end = path.lastIndexOf('/'); end >= 0; end = path.lastIndexOf('/', end - 1)) {
             if (roots.containsKey(path.substring(0, end + 1))) {
@@ -251,8 +281,8 @@ public final class BundleInventory {
     }
 
     /**
-     * The namespaces of a bundle that may not have all; empty for a bundle of all, and for files
-     * that no known tool made.
+     * Returns the namespaces that a bundle covers, if it may not cover all. Empty for a bundle of
+     * all namespaces, and for files that no known tool made.
      *
      * @param withPods the namespaces of which pods were read
      */

@@ -8,17 +8,19 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the path of a file says about it, in the layout of a known tool.
+ * Tools that make support bundles and backups put each resource at a fixed path, such as
+ * Troubleshoot's {@code cluster-resources/pods/shop.json}. This record is what such a path says. It
+ * tells which objects are missing when the file cannot be read.
  *
- * @param root the path of the bundle, with its last slash
+ * @param root the path of the bundle's top folder, with its last slash
  * @param resource for example {@code statefulsets.apps}
- * @param namespace empty: of any, or of none
+ * @param namespace empty for all namespaces, or for a resource that has none
  * @param again whether the file repeats another one in an API version that is not the preferred one
  */
 record BundlePath(BundleTool maker, String root, String resource, String namespace, boolean again) {
     private static final String END = "\\.(?:json|ya?ml)(?:\\.gz)?";
 
-    /** The first that matches a path speaks. {@code N} stands for any one name. */
+    /** The first layout that matches a path is used. {@code N} stands for any one name. */
     private static final List<Layout> LAYOUTS =
             List.of(
                     new Layout(
@@ -37,7 +39,7 @@ record BundlePath(BundleTool maker, String root, String resource, String namespa
                             BundleTool.MUST_GATHER,
                             "(?:cluster-scoped-resources|namespaces/(?<namespace>N))/(?<group>core|apps|batch|policy|autoscaling|[^/.]+\\.N)/(?<resource>N)(?:/N)?"));
 
-    /** Troubleshoot has names of its own. */
+    /** The API's names of resources, by the names that Troubleshoot has for them. */
     private static final Map<String, String> RESOURCES =
             Map.of(
                     "pvs", "persistentvolumes",
@@ -74,7 +76,7 @@ record BundlePath(BundleTool maker, String root, String resource, String namespa
         return Optional.empty();
     }
 
-    /** The API's name of what a tool calls so. */
+    /** Returns the API's name of a resource, given a tool's name for it. */
     static String resource(String name) {
         return RESOURCES.getOrDefault(name, name);
     }

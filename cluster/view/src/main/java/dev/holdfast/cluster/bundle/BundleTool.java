@@ -1,6 +1,9 @@
 package dev.holdfast.cluster.bundle;
 
-/** The tools whose layouts are known. */
+/**
+ * The tools that save a cluster's objects in a folder layout that Holdfast knows. Their output is
+ * called a bundle.
+ */
 enum BundleTool {
     TROUBLESHOOT("the support bundle"),
     RANCHER("the support bundle"),
@@ -14,7 +17,7 @@ enum BundleTool {
         this.product = product;
     }
 
-    /** What messages call the thing that it makes. */
+    /** Returns what messages call the tool's output. */
     String product() {
         return product;
     }

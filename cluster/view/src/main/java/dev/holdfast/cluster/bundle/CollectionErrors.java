@@ -15,9 +15,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What a support bundle says that it could not collect. */
+/**
+ * A tool that makes a support bundle goes on when a request fails, and notes the failure in a file.
+ * This class reads those files of Troubleshoot and Rancher. Each failure becomes a {@link
+ * BundleGap}, so that the objects are not taken for absent.
+ */
 final class CollectionErrors {
-    /** The file in which Rancher's support-bundle-kit says it. */
+    /** The file in which Rancher's support-bundle-kit lists its failures. */
     static final String OF_RANCHER = "bundleGenerationError.log";
 
     private static final String OF_TROUBLESHOOT = "-errors";
@@ -29,7 +33,9 @@ final class CollectionErrors {
 
     private CollectionErrors() {}
 
-    /** The resource that a file of Troubleshoot has the errors of; empty for any other file. */
+    /**
+     * Returns the resource that an error file of Troubleshoot is about; empty for any other file.
+     */
     static Optional<String> subject(BundlePath place) {
         String name = place.resource();
         return place.maker() == BundleTool.TROUBLESHOOT && name.endsWith(OF_TROUBLESHOOT)
@@ -39,7 +45,10 @@ final class CollectionErrors {
                 : Optional.empty();
     }
 
-    /** A list of errors, or an error for each namespace or for each custom resource. */
+    /**
+     * Reads an error file of Troubleshoot. It has a list of errors, or an error for each namespace
+     * or for each custom resource.
+     */
     static List<BundleGap> ofTroubleshoot(BundleFile file, String subject) {
         String resource = subject.equals(CUSTOM) ? "" : subject;
         try {
@@ -71,7 +80,7 @@ final class CollectionErrors {
         return gap(file, subject, namespace.matches("[a-z0-9-]+") ? namespace : "");
     }
 
-    /** A line for each request that failed. */
+    /** Reads Rancher's error log, which has a line for each request that failed. */
     static List<BundleGap> ofRancher(BundleFile file) {
         List<BundleGap> gaps = new ArrayList<>();
         try {

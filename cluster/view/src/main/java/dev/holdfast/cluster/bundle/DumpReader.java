@@ -18,10 +18,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Hands out the objects of files, folders and archives, in the same order always. What a file is,
- * its first bytes tell.
+ * Users give Holdfast a saved cluster in many forms: a file from kubectl, a folder, or the archive
+ * of a support bundle. This class hands the objects of all of them to a sink, always in the same
+ * order. It tells an archive from a document by its first bytes.
+ *
+ * <p>A broken file inside a folder or an archive does not end the reading. It is noted in the
+ * {@link BundleInventory}.
  */
 public final class DumpReader {
+    /** How many bytes at the start of a file are looked at to tell what it is. */
     private static final int START = 1 << 16;
 
     /** White space, separators of documents and byte order marks. */
@@ -29,7 +34,10 @@ public final class DumpReader {
 
     private final long maxBytes;
     private final ObjectSink sink;
+
+    /** Whether paths are matched against the layouts of support bundles. Not so for manifests. */
     private final boolean bundles;
+
     private final BundleInventory inventory = new BundleInventory();
 
     private DumpReader(long maxBytes, ObjectSink sink, boolean bundles) {
@@ -39,8 +47,8 @@ public final class DumpReader {
     }
 
     /**
-     * Reads all. The sink also gets the first objects of a file that then turns out to be
-     * unreadable: {@link BundleInventory#isDropped} tells them.
+     * Reads all paths. The sink also gets the first objects of a file that then turns out to be
+     * unreadable; {@link BundleInventory#isDropped} tells which files those are.
      *
      * @param maxBytes the most that one file or archive may expand to
      * @throws UnreadableDocumentException when one of these paths itself cannot be read to its end
@@ -82,6 +90,7 @@ public final class DumpReader {
         return inventory;
     }
 
+    /** Reads a file or an archive that the user named. Any failure ends the reading. */
     private void named(Path file) throws UnreadableDocumentException {
         String name = file.toString();
         try (InputStream packed = Files.newInputStream(file);
@@ -103,6 +112,7 @@ public final class DumpReader {
         }
     }
 
+    /** Reads a file inside a folder or an archive. A failure is only noted in the inventory. */
     private void entry(BundleFile entry) {
         if (entry.path().endsWith(CollectionErrors.OF_RANCHER)) {
             inventory.lacks(CollectionErrors.ofRancher(entry));
@@ -160,7 +170,7 @@ public final class DumpReader {
         }
     }
 
-    /** The first bytes, one character for each. They stay in the stream. */
+    /** Returns the first bytes of a stream, one character for each, without consuming them. */
     private static String start(InputStream in) throws IOException {
         in.mark(START);
         String start = new String(in.readNBytes(START), ISO_8859_1);
@@ -169,8 +179,8 @@ public final class DumpReader {
     }
 
     /**
-     * Objects name their apiVersion and kind, or are the items of a list. The kind may stand behind
-     * long data.
+     * Guesses from a file's start whether it has Kubernetes objects. They name their apiVersion and
+     * kind, or are the items of a list. The kind may come only after long data.
      */
     private static boolean hasObjects(String start) {
         String text = start.replace("\0", "");
@@ -183,8 +193,8 @@ public final class DumpReader {
     }
 
     /**
-     * Takes the objects of a file of which no layout tells what it has. Whether one without a kind
-     * matters, its path tells.
+     * Receives the objects of a file that is in no known layout. One without a kind is only noted:
+     * the inventory decides by the file's path whether it matters.
      */
     private final class Loose implements ObjectSink {
         private final BundleFile entry;
@@ -218,7 +228,9 @@ public final class DumpReader {
         }
     }
 
-    /** Takes the objects of a file that a known tool wrote. */
+    /**
+     * Receives the objects of a file that a known tool wrote, and undoes the tool's alterations.
+     */
     private final class Placed implements ObjectSink {
         private final BundlePath place;
 

@@ -6,7 +6,11 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** A text in which each line is edited while it is read. A character stands for each byte. */
+/**
+ * A stream that rewrites each line of a text while it is read, so that a large file can be repaired
+ * for the parser without being held in memory. Each byte is one character (ISO 8859-1), so unedited
+ * text passes unchanged.
+ */
 abstract class EditedLines extends InputStream {
     /** A longer line is edited in pieces. */
     private static final int LONGEST = 1 << 16;
@@ -23,10 +27,10 @@ abstract class EditedLines extends InputStream {
         this.in = in;
     }
 
-    /** What stands instead of a line, which has its line end. */
+    /** Returns the replacement of a line. The given text includes its line end. */
     abstract String edited(String text);
 
-    /** Whether the text may end here. */
+    /** Whether the text may end here. If not, its end is reported as a truncation. */
     boolean mayEnd() {
         return true;
     }

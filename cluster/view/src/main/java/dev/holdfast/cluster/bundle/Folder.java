@@ -13,13 +13,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The files below a directory, in the same order always. Links are followed. */
+/**
+ * Finds the files below a directory that may belong to a dump, and visits them sorted by path, so
+ * that the result does not depend on the file system. Links are followed.
+ */
 final class Folder extends SimpleFileVisitor<Path> {
     private final Map<Path, BundleFile.Content> found = new TreeMap<>();
 
     private Folder() {}
 
-    /** A directory below it that cannot be listed is an entry that cannot be opened. */
+    /**
+     * Visits the files. A subdirectory that cannot be listed is visited as a file that cannot be
+     * opened.
+     */
     static void read(Path directory, BundleFile.Visitor visitor)
             throws UnreadableDocumentException {
         Folder folder = new Folder();

@@ -4,11 +4,15 @@ import java.io.InputStream;
 import java.util.regex.Pattern;
 
 /**
- * The standard output of {@code kubectl cluster-info dump}, with empty lines instead of the logs
- * that stand between its lists.
+ * On its standard output, {@code kubectl cluster-info dump} writes the logs of containers between
+ * its lists of objects, which no parser accepts. This stream replaces the logs with empty lines, so
+ * that the lists parse and errors name the right line.
  */
 final class WithoutLogs extends EditedLines {
-    /** YAML has the kind of a list at its end; the items of a list of one kind have none. */
+    /**
+     * The start of such an output in YAML. The kind of a list comes only at its end, but the list
+     * is recognised by items that state no kind.
+     */
     private static final Pattern TYPED_LIST =
             Pattern.compile("apiVersion: v1\\R+items:\\R+- metadata:");
 
@@ -25,12 +29,12 @@ final class WithoutLogs extends EditedLines {
         super(in);
     }
 
-    /** Whether a text that begins so may be such an output. */
+    /** Whether a text with this start may be the output of {@code kubectl cluster-info dump}. */
     static boolean mayBe(String start) {
         return start.contains("NodeList") || TYPED_LIST.matcher(start).lookingAt();
     }
 
-    /** Whether what was read is such an output. */
+    /** Whether the text so far has proved to be the output of {@code kubectl cluster-info dump}. */
     boolean isDump() {
         return dump;
     }

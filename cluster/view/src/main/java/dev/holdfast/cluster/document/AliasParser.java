@@ -29,14 +29,18 @@ import tools.jackson.dataformat.yaml.YAMLFactoryBuilder;
 import tools.jackson.dataformat.yaml.YAMLParser;
 
 /**
- * A YAML parser that gives the events of an anchored value again for each alias of it. So the rest
- * of the reader, and its limit of depth, see the expanded document. Jackson's own replaying parser
- * is not used, because it merges keys in another way than kubectl; see {@link TreeParser#put}.
+ * Manifests may use YAML's anchors and aliases ({@code &name}, {@code *name}) to repeat a value.
+ * This parser replays the events of the anchored value for each alias, so the rest of the reader,
+ * and its limit of depth, see the expanded document. It limits the expansion, because a small file
+ * could otherwise fill the memory.
+ *
+ * <p>Jackson's own replaying parser is not used, because it merges keys in another way than
+ * kubectl; see {@link TreeParser#put}.
  */
 final class AliasParser extends YAMLParser {
     /**
-     * What all aliases of a file may add, in characters. Each is a tree in memory, and an API
-     * server takes no longer object.
+     * How many characters all aliases of a file may add. Each expansion is a tree in memory, and an
+     * API server accepts no longer object.
      */
     static final long MOST_ADDED = 4 << 20;
 
@@ -55,12 +59,13 @@ final class AliasParser extends YAMLParser {
     private int depth;
     private long added;
 
+    /** The events of one anchored value, as a range of {@link #recorded}. */
     private record Span(int from, int to) {}
 
     /** An anchored value whose end is still to come. */
     private record Open(Anchor anchor, int from, int depth) {}
 
-    /** Makes such parsers. */
+    /** Makes an {@link AliasParser} wherever Jackson would make its own YAML parser. */
     static final class Factory extends YAMLFactory {
         private static final long serialVersionUID = 1;
 
@@ -166,7 +171,10 @@ final class AliasParser extends YAMLParser {
         return recorded.get(next++);
     }
 
-    /** Records an event for the anchors that it stands in, and closes the one that ends with it. */
+    /**
+     * Records an event if it is inside an anchored value, and completes the anchor that ends with
+     * it.
+     */
     private Event note(Event event) {
         depth +=
                 event instanceof CollectionStartEvent

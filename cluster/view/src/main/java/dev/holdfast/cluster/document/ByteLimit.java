@@ -5,8 +5,9 @@ import java.io.InputStream;
 import java.util.Optional;
 
 /**
- * Counts the bytes of a stream and fails past a limit. It keeps the first failure, which a parser
- * would hide in its own. Closing it leaves the stream open.
+ * A small compressed file can expand to any size, so this stream counts its bytes and fails past a
+ * limit. It repeats its first failure on every later read, because a parser would hide that failure
+ * in its own. Closing it leaves the underlying stream open.
  */
 public final class ByteLimit extends InputStream {
     private final InputStream in;

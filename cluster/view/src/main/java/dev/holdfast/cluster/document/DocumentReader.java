@@ -26,9 +26,10 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.dataformat.yaml.YAMLFactory;
 
 /**
- * Reads the objects of YAML or JSON files, plain, gzip or xz, one at a time: single objects,
- * several documents, bare lists, and lists as {@code kubectl get -o yaml} or {@code -o json} writes
- * them. JSON is three to six times as fast as YAML.
+ * Reads Kubernetes objects from YAML or JSON, plain or compressed with gzip or xz. A file may have
+ * single objects, several documents, bare lists, and lists as {@code kubectl get -o yaml} or {@code
+ * -o json} writes them. The dump of a large cluster is big, so the objects go to a sink one at a
+ * time. JSON is three to six times as fast as YAML.
  */
 public final class DocumentReader {
     /** How deep objects may nest; custom resources stay far below. */
@@ -41,8 +42,8 @@ public final class DocumentReader {
     private static final String BYTE_ORDER_MARKS = "\u00EF\u00BB\u00BF\u00FE\u00FF";
 
     /**
-     * The library copies all that it has read of a text whenever it reads on. With its own buffer
-     * of 1024 characters a text of 50 MB took 40 seconds.
+     * The YAML library copies all that it has read of a text whenever it reads on. With its default
+     * buffer of 1024 characters, a text of 50 MB takes 40 seconds.
      */
     private static final int YAML_BUFFER = 1 << 17;
 
@@ -63,7 +64,7 @@ public final class DocumentReader {
     private DocumentReader() {}
 
     private static <B extends TSFBuilder<?, B>> B strict(B builder) {
-        // YAML's has it unless told otherwise; Trees finds duplicates for less.
+        // The YAML parser detects duplicate keys by default. TreeParser does that more cheaply.
         return builder.disable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                 .streamReadConstraints(
                         StreamReadConstraints.builder().maxNestingDepth(DEEPEST).build());
@@ -121,7 +122,7 @@ public final class DocumentReader {
         }
     }
 
-    /** The same bytes without gzip or xz, in a stream that supports {@link InputStream#mark}. */
+    /** Unpacks a stream if it is gzip or xz. The result supports {@link InputStream#mark}. */
     public static InputStream plain(InputStream in) throws IOException {
         return buffered(unpacked(buffered(in)));
     }
@@ -136,7 +137,9 @@ public final class DocumentReader {
                 : yaml.createParser(ObjectReadContext.empty(), lines);
     }
 
-    /** As PowerShell's {@code >} writes it. JSON's parser sees this itself. */
+    /**
+     * Detects UTF-16, which PowerShell's {@code >} writes. The JSON parser detects it by itself.
+     */
     private static boolean isUtf16(InputStream in) throws IOException {
         in.mark(2);
         int mark = (in.read() << 8) | in.read();
@@ -157,8 +160,8 @@ public final class DocumentReader {
     }
 
     /**
-     * The same, but the items of the list behind these fields are handed out one by one, and that
-     * list stays empty.
+     * Reads one JSON value with a long list in it. The items of the list at the path {@code fields}
+     * go to {@code items} one by one, and the list is empty in the result.
      */
     public static @Nullable Object value(
             InputStream in, String name, List<String> fields, Consumer<@Nullable Object> items)
@@ -216,8 +219,8 @@ public final class DocumentReader {
     }
 
     /**
-     * A class of its own keeps the library out of the JVM's cache for a quick start, which cannot
-     * load its sealed package.
+     * Unpacks xz. As a separate class it keeps the library out of the JVM's start-up cache, which
+     * cannot load the library's sealed package.
      */
     private static final class Xz {
         /** Enough for {@code xz -9}. A header may ask for gigabytes. */

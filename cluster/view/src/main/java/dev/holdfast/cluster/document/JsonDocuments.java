@@ -9,8 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * The JSON documents at the start of a text, without the {@code ---} between them that kubectl
- * allows. It ends before a document that is YAML.
+ * kubectl accepts a file in which {@code ---} separates JSON documents, and YAML may follow them. A
+ * JSON parser accepts neither. This stream gives the JSON documents at the start of a text without
+ * the separators, and ends before the first YAML document; {@link #yaml} has the rest.
  */
 final class JsonDocuments extends InputStream {
     private static final int BUFFER = 8192;

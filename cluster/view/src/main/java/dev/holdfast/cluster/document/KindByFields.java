@@ -5,9 +5,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Tells the kind of an item by its fields. Client libraries save lists whose items state none. */
+/**
+ * Kubernetes' client libraries save lists whose items state no kind. This class infers the kind
+ * from a typical field: an item with {@code spec.containers}, for example, is a Pod.
+ */
 final class KindByFields {
     /**
+     * How one kind is recognised.
+     *
      * @param fields an object of the kind has one of them, and no object of a kind before it has
      */
     private record Sign(String apiVersion, String kind, List<ValuePath> fields) {
@@ -37,7 +42,7 @@ final class KindByFields {
 
     private KindByFields() {}
 
-    /** The same item, with its kind if it has none and its fields tell one. */
+    /** Adds the kind to an item that has none, if its fields tell it, and returns the item. */
     static Map<String, Object> typed(Map<String, Object> item) {
         if (!item.containsKey("kind")) {
             SIGNS.stream()

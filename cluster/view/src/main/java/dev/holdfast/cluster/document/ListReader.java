@@ -9,7 +9,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonToken;
 
-/** Hands out the objects of all documents; those of lists one by one, while the list is read. */
+/**
+ * {@code kubectl get -o yaml} puts a whole cluster into one List, which may be too large to hold in
+ * memory. This class reads the documents of a file, and hands the items of a list to the sink one
+ * by one while the list is read. It refuses a list that seems truncated or is only one page,
+ * because the missing objects would be taken for absent.
+ */
 final class ListReader {
     private static final String LIST = "List";
 
@@ -60,7 +65,7 @@ final class ListReader {
             trees.put(rest, name, trees.value(token));
         }
         if (list) {
-            // kubectl writes it last in YAML: without it some items may be missing.
+            // In YAML, kubectl writes the list's kind last. Without it, some items may be missing.
             if (!rest.containsKey("kind") && !trees.isJson()) {
                 throw trees.refused("the list ends without its kind: the file may be truncated");
             }
@@ -77,7 +82,7 @@ final class ListReader {
         }
     }
 
-    /** Objects in a list that is no object itself, as support bundles have them. */
+    /** Reads a plain array of objects, as support bundles have them. */
     private void bareList() throws IOException {
         List<Waiting> withoutKind = new ArrayList<>();
         items(Map.of(), withoutKind);
@@ -105,7 +110,10 @@ final class ListReader {
         }
     }
 
-    /** Items of a list of one kind, as the API server itself sends it, do not say what they are. */
+    /**
+     * Gives an item without a kind that of its list: Pod in a PodList. The API server itself sends
+     * items so.
+     */
     private static Map<String, Object> typed(Map<String, Object> item, Map<String, Object> list) {
         if (!item.containsKey("kind")
                 && list.get("kind") instanceof String kind
@@ -131,5 +139,6 @@ final class ListReader {
         sink.accept(object, file, line);
     }
 
+    /** An item without a kind, which is held back until the end of its list may tell it. */
     private record Waiting(Map<String, Object> object, int line) {}
 }

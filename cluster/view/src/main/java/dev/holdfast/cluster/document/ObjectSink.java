@@ -3,11 +3,14 @@ package dev.holdfast.cluster.document;
 import dev.holdfast.kube.UnreadFields;
 import java.util.Map;
 
-/** Takes objects as they are read. */
+/**
+ * Receives Kubernetes objects one by one as they are read, so that a reader need not hold a whole
+ * file in memory.
+ */
 @FunctionalInterface
 public interface ObjectSink {
     /**
-     * One object as a plain tree.
+     * Receives one object as a tree of maps and lists.
      *
      * @param file where it was read
      * @param line where it begins, from 1
@@ -17,11 +20,12 @@ public interface ObjectSink {
     /** A document has ended, whether it was one object or a list. */
     default void documentEnded() {}
 
-    /** A file of a directory that was left out, since it has no Kubernetes objects. */
+    /** Is told of a file in a directory that was left out, since it has no Kubernetes objects. */
     default void skipped(String file) {}
 
     /**
-     * Something that can be read and is probably a mistake, such as a no-break space in a name.
+     * Is told of text that can be read but is probably a mistake, such as a no-break space in a
+     * name.
      *
      * @param line where it stands, from 1
      */

@@ -10,22 +10,26 @@ import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import tools.jackson.core.JacksonException;
 
 /**
- * Turns what the parsers throw into what a person needs to know.
+ * The exceptions of the JSON and YAML parsers are nested, name settings of the library, and often
+ * blame the wrong thing. This record turns one into a message with the file, the line and a cause
+ * that the user can act on.
  *
  * @param file what messages call the text
- * @param start of the text, if it was kept
+ * @param start the start of the text, if it was kept; it is searched for usual mistakes
  */
 record ParserFailures(String file, Optional<TextStart> start) {
-    /** Jackson names settings of its own, which no user can change. */
+    /** Matches Jackson's advice about its own settings, which no user can change. */
     private static final Pattern SETTING =
             Pattern.compile(": enable `[^`]*` to allow| \\(not recognized as one since [^)]*\\)");
 
-    /** For a whole file of which nothing was kept. */
+    /** Explains failures in a file whose start was not kept. */
     static ParserFailures of(String file) {
         return new ParserFailures(file, Optional.empty());
     }
 
-    /** The libraries wrap what the stream said, and that is the cause. */
+    /**
+     * Explains a failure. The libraries wrap a failure of the stream, so the causes are searched.
+     */
     UnreadableDocumentException explain(Exception failure) {
         int line = 0;
         String message = String.valueOf(failure.getMessage());
@@ -58,10 +62,10 @@ record ParserFailures(String file, Optional<TextStart> start) {
     }
 
     /**
-     * A text that does not parse as Kubernetes objects.
+     * Makes the exception for a text that does not parse as Kubernetes objects.
      *
      * @param line in the text, from 1
-     * @param otherwise what is said unless the line shows a usual mistake
+     * @param otherwise the message, unless the line shows a usual mistake
      */
     UnreadableDocumentException syntax(int line, String otherwise, @Nullable Exception failure) {
         return at(

@@ -4,7 +4,10 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Ends with an error where a line is longer than allowed. */
+/**
+ * A stream that fails when a line is longer than allowed. It stands before the YAML parser, which
+ * gets very slow on a huge line.
+ */
 final class ShortLines extends FilterInputStream {
     private final int longest;
     private long length;

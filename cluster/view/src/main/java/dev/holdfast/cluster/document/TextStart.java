@@ -44,7 +44,7 @@ final class TextStart {
         this.json = json;
     }
 
-    /** Keeps the start of a stream that supports {@link InputStream#mark}, and takes nothing. */
+    /** Keeps the start of a stream that supports {@link InputStream#mark}, and consumes nothing. */
     static TextStart of(InputStream text, Charset charset, boolean json) throws IOException {
         text.mark(KEPT);
         byte[] bytes = text.readNBytes(KEPT);
@@ -71,7 +71,10 @@ final class TextStart {
         return Optional.empty();
     }
 
-    /** The first line with a control character. YAML's parser refuses one without a line. */
+    /**
+     * Finds the first line with a control character. The YAML parser refuses one without naming the
+     * line.
+     */
     Optional<Cause> controlCharacter() {
         List<String> lines = new String(bytes, charset).lines().toList();
         for (int line = 1; line <= lines.size(); line++) {

@@ -16,13 +16,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A plain tree that notes what is read of it. A reader finds the same in its {@link #copy} as in
- * the tree, and the copy has nothing else. For one thread.
+ * {@code holdfast dump} saves only the fields that Holdfast reads, so that little else leaves the
+ * cluster. To find them, this class wraps an object's tree of maps and lists, and notes each
+ * access. A reader finds the same in the {@link #copy} as in the tree, and the copy has nothing
+ * else. For one thread.
  */
 public final class TracedTree {
     private final @Nullable Object value;
 
-    /** The fields, or the items by their numbers, of which a reader knows that they are there. */
+    /** The children that a reader has found to exist, by field name or list index. */
     private final Map<Object, TracedTree> known = new HashMap<>();
 
     /** What stands for the value in the copy; null while a text or number was not read. */
@@ -32,7 +34,7 @@ public final class TracedTree {
         this.value = value;
     }
 
-    /** The object, for a reader. */
+    /** Returns the object as a map that notes what is read of it. */
     public Map<String, Object> object() {
         return new Fields(value instanceof Map<?, ?> fields ? fields : Map.of());
     }
@@ -47,14 +49,17 @@ public final class TracedTree {
         kept = value;
     }
 
-    /** Puts a text in the place of a value that nobody has read whole. */
+    /** Makes the copy have this text in place of the value, unless the value was read whole. */
     public void keepAs(String text) {
         if (kept == null) {
             kept = text;
         }
     }
 
-    /** All values on a path, as {@link ValuePath#readAll} finds them. Only the way is read. */
+    /**
+     * Returns all values on a path, as {@link ValuePath#readAll} finds them. The steps to them
+     * count as read, and their contents do not.
+     */
     public List<TracedTree> at(ValuePath path) {
         Stream<TracedTree> found = Stream.of(this);
         for (ValuePath.Step step : path.steps()) {
@@ -106,7 +111,7 @@ public final class TracedTree {
         return copy;
     }
 
-    /** A value of which only the presence was read is empty. */
+    /** Returns this value for the copy. It is empty if a reader has only seen that it exists. */
     private @Nullable Object copied() {
         if (kept != null || value == null) {
             return kept;

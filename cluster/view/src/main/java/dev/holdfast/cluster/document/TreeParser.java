@@ -20,8 +20,10 @@ import tools.jackson.core.TokenStreamContext;
 import tools.jackson.dataformat.yaml.YAMLParser;
 
 /**
- * Builds plain trees of maps and lists from the tokens of JSON, or of an {@link AliasParser}. It
- * applies YAML's merge keys.
+ * Builds trees of maps and lists from the tokens of JSON, or of an {@link AliasParser} for YAML. It
+ * applies YAML's merge keys ({@code <<}) as kubectl does, refuses duplicate fields, and warns of
+ * invisible characters. To save time and memory, it skips the fields that {@link UnreadFields}
+ * names.
  */
 final class TreeParser {
     /** Fields that hold what people write, in which any character may stand. */
@@ -32,7 +34,7 @@ final class TreeParser {
     private final ParserFailures failures;
     private final ObjectSink sink;
 
-    /** The fields that objects have from a merge key. */
+    /** For each object, the fields that came from a merge key. A later field may replace them. */
     private final IdentityHashMap<Map<String, Object>, Set<String>> merged =
             new IdentityHashMap<>();
 
@@ -45,7 +47,7 @@ final class TreeParser {
         this.sink = sink;
     }
 
-    /** JSON has a closing bracket, so that a text that parses is whole. */
+    /** Whether the text is JSON. JSON ends in a bracket, so a text that parses is not truncated. */
     boolean isJson() {
         return !(parser instanceof YAMLParser);
     }
@@ -59,12 +61,18 @@ final class TreeParser {
         return new UnreadableDocumentException(failures.file(), line(), message, null);
     }
 
-    /** The current token has the wrong form. Its line may show a better cause than this message. */
+    /**
+     * Makes the exception for a token of the wrong form. A usual mistake on its line replaces the
+     * message.
+     */
     UnreadableDocumentException misread(String message) {
         return failures.syntax(parser.currentTokenLocation().getLineNr(), message, null);
     }
 
-    /** A name or value with an invisible character is valid, but is not what it looks like. */
+    /**
+     * Warns of an invisible character in a name or value, which is valid but not what it looks
+     * like.
+     */
     private String checked(String text) {
         Optional<String> invisible = Printable.invisible(text);
         if (invisible.isPresent() && !isInFreeText()) {
@@ -92,7 +100,10 @@ final class TreeParser {
         return checked(parser.currentName());
     }
 
-    /** The Kubernetes object that the parser stands at the beginning of. */
+    /**
+     * Reads the Kubernetes object that begins at the current token. Unread fields are skipped once
+     * the object has shown a kind of the core API group.
+     */
     Map<String, Object> item(UnreadFields kinds) throws IOException {
         Map<String, Object> object = new LinkedHashMap<>();
         while (next() == JsonToken.PROPERTY_NAME) {
@@ -126,8 +137,8 @@ final class TreeParser {
     }
 
     /**
-     * Adds a field to an object. The parser could refuse a second one of the same name itself, but
-     * keeps another set of all names for that.
+     * Adds a field to an object, and refuses a second one of the same name. The parser could do
+     * that itself, but would keep another set of all names for it.
      *
      * @param value null is an absent field, as the API server has it
      */
@@ -201,7 +212,10 @@ final class TreeParser {
         };
     }
 
-    /** A value whose list behind these fields is handed out item by item, and stays empty. */
+    /**
+     * Reads a value, but hands the items of the list at the path {@code fields} to {@code items}
+     * one by one. That list is empty in the result.
+     */
     @Nullable Object streamed(
             @Nullable JsonToken token, List<String> fields, Consumer<@Nullable Object> items)
             throws IOException {

@@ -15,7 +15,7 @@ public final class UnreadableDocumentException extends IOException {
 
     private static final long serialVersionUID = 1;
 
-    /** Without a line and a cause. */
+    /** Makes the exception with neither a line nor a cause. */
     public UnreadableDocumentException(String file, String message) {
         this(file, 0, message, null);
     }

@@ -1,4 +1,7 @@
-/** Kubernetes objects from YAML or JSON files, one after the other, within limits. */
+/**
+ * Parses YAML and JSON files into Kubernetes objects, one at a time, within limits on size and
+ * depth.
+ */
 @NullMarked
 package dev.holdfast.cluster.document;
 

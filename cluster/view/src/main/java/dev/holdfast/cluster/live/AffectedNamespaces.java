@@ -8,10 +8,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom the changes since the last view concern. Those of pods and owners are told apart:
- * kube-scheduler tries pods again at these by itself, and whoever looked at every waiting pod of a
- * namespace with every binding there would do nothing else. So are reports, which are renewed all
- * the time and concern few.
+ * With each new view (snapshot of the cluster), the {@link ViewListener} must know what to look at
+ * again. This class collects which namespaces the changes since the last view concern.
+ *
+ * <p>Changes of pods and StatefulSets are told separately, as {@code busy}. kube-scheduler retries
+ * pods after those by itself, and a listener that checked every waiting pod of a namespace after
+ * every binding would do nothing else. DataReports are separate too, because they are renewed all
+ * the time and concern few pods.
  */
 final class AffectedNamespaces {
     private final Set<String> namespaces = new HashSet<>();
@@ -24,7 +27,8 @@ final class AffectedNamespaces {
     void add(Change change) {
         switch (change) {
             case Change.NodePut _, Change.NodeGone _, Change.StorageSystemPut _ -> nodes = true;
-            // Which claims it makes volumes for is not kept, and it hardly ever changes.
+            // These count for all namespaces: which claims use them is not tracked, and they rarely
+            // change.
             case Change.StorageClassPut _, Change.StorageClassGone _, Change.DriverPut _ ->
                     nodes = true;
             case Change.ClaimPut(var claim) -> namespaces.add(claim.namespace());
@@ -55,15 +59,15 @@ final class AffectedNamespaces {
         quiet = true;
     }
 
-    /** Something has changed for the members of a namespace, though not in it. */
+    /** Marks a namespace whose databases are affected by a change outside its pods and claims. */
     void addBusy(String namespace) {
         busy.add(namespace);
     }
 
     /**
-     * Tells the listener, if there was anything, and forgets it.
+     * Tells the listener of the collected changes, if there are any, and forgets them.
      *
-     * @param needing gives the namespaces whose databases may need those of one
+     * @param needing gives the namespaces whose databases may depend on a database in the given one
      */
     void tell(ClusterView view, ViewListener listener, Function<String, Set<String>> needing) {
         boolean any =
@@ -86,8 +90,9 @@ final class AffectedNamespaces {
     }
 
     /**
-     * In place of all that there were, one change of everything: while a cluster is listed nobody
-     * can use a view, and who compares views would keep the incomplete ones in memory.
+     * Replaces the collected changes with one that concerns everything. Nobody can use a view while
+     * the cluster is first listed, and a listener that compares views would keep the incomplete
+     * ones in memory.
      */
     void becomeOne() {
         forget();

@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Tells when a few named objects need no read, because a watch has shown no change. It watches them
- * from the first question on. For one thread at a time.
+ * A caller that checks a few named objects every few seconds would send the API server many
+ * needless reads. This class watches the objects, and tells the caller when it can skip a read
+ * because nothing has changed. The watches start with the first {@link #isQuiet}. For one thread at
+ * a time.
  */
 public final class ChangeWatch {
     private final KubernetesClient client;
@@ -16,13 +18,13 @@ public final class ChangeWatch {
     private List<TreeWatch> watches = List.of();
     private boolean forbidden;
 
-    /** The client stays the caller's. */
+    /** Watches nothing yet. The caller remains responsible for closing the client. */
     public ChangeWatch(KubernetesClient client, List<ListRequest> objects) {
         this.client = client;
         this.objects = List.copyOf(objects);
     }
 
-    /** Whether all are watched, and none has changed since the last call. */
+    /** Whether all objects are watched, and none has changed since the last call. */
     public boolean isQuiet() {
         if (watches.isEmpty() && !forbidden) {
             watches =
@@ -47,12 +49,12 @@ public final class ChangeWatch {
                 && watches.stream().allMatch(TreeWatch::isWatching);
     }
 
-    /** Whether it has given up for the lack of a permission. */
+    /** Whether the watches were given up for lack of a permission. */
     public boolean isForbidden() {
         return forbidden;
     }
 
-    /** Ends the watches, until the next question. */
+    /** Ends the watches. The next {@link #isQuiet} starts them again. */
     public void stop() {
         watches.forEach(TreeWatch::close);
         watches = List.of();

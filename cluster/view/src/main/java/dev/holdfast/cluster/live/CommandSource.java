@@ -22,11 +22,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One resource of a {@link CommandView}. It is watched if the user may do that, and else listed
- * again.
+ * A command such as {@code holdfast drain} runs with its user's permissions, which may allow
+ * listing a resource but not watching it. This class keeps one resource of a {@link CommandView}
+ * current either way: by a watch if that is allowed, and otherwise by listing it again. It can also
+ * check that the watch has not silently missed a change.
  */
 final class CommandSource {
-    /** A watch that is behind for so long has lost its connection without a word. */
+    /** A watch that is behind for this long is taken to have silently lost its connection. */
     private static final Duration CATCH_UP = Duration.ofSeconds(3);
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(10);
@@ -38,7 +40,7 @@ final class CommandSource {
     private boolean served = true;
     private volatile Instant listedAt = Instant.MIN;
 
-    /** Begins the watch, if there can be one. */
+    /** Starts the watch, if the API server serves the resource and the user may watch it. */
     CommandSource(KubernetesClient client, ResourceWatch source) {
         this.client = client;
         this.source = source;
@@ -59,7 +61,7 @@ final class CommandSource {
         }
     }
 
-    /** Lists it if it is not watched, and was last listed before this time. */
+    /** Lists the resource if it is not watched, and was last listed before this time. */
     synchronized void listIfBefore(Instant time) {
         if (!watched && listedAt.isBefore(time)) {
             ApiResource resource = source.resource();
@@ -78,9 +80,9 @@ final class CommandSource {
     }
 
     /**
-     * Returns when its watch stands, and has told all that it has heard.
+     * Waits until the watch is established and has passed on all events that it has received.
      *
-     * @throws KubernetesClientException when that does not come
+     * @throws KubernetesClientException when that does not happen in time
      */
     void awaitWatch() throws InterruptedException {
         Instant start = Instant.now();
@@ -104,14 +106,15 @@ final class CommandSource {
         }
     }
 
-    /** The API server's words, if the user may not list it. */
+    /** Returns the API server's message, if the user may not list the resource. */
     Optional<String> refusal() {
         return Optional.ofNullable(source.problem()).filter(_ -> !watched && source.isForbidden());
     }
 
     /**
-     * Those of some objects, and of a list that should have them, that it knows otherwise than that
-     * list.
+     * Sends a list request, and returns the objects whose resourceVersion differs from the one
+     * known here, each with its listed version. An {@code expected} object that the list lacks has
+     * an empty version.
      */
     Map<ObjectId, Optional<String>> differing(ListRequest list, Collection<ObjectId> expected) {
         Map<ObjectId, Optional<String>> versions = new HashMap<>();
@@ -131,8 +134,8 @@ final class CommandSource {
     }
 
     /**
-     * Reads one object, and waits until it has heard of that version. False if its watch does not
-     * bring it.
+     * Reads one object, and waits until that version is known here. Returns false if the watch does
+     * not deliver it in time.
      */
     boolean confirm(ObjectId id) throws InterruptedException {
         // A list, because the user need not have the permission to get it.

@@ -15,6 +15,7 @@ import dev.holdfast.view.DiskImage;
 import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PodState;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,10 +34,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A {@link LiveView} of all pods, for a command that keeps running with its user's permissions.
- * What the user may not watch is listed again when it is needed. Calls throw a {@link
- * KubernetesClientException} when the API server fails. Only {@link #view} and {@code confirm} are
- * safe for concurrent use.
+ * A command such as {@code holdfast drain} runs for a long time, and needs a current view (snapshot
+ * of the cluster) before each step. This class gives it a {@link LiveView} of all pods with only
+ * its user's permissions: what the user may not watch is listed again when it is needed. A watch
+ * can lag, so {@code confirm} checks single objects against the API server.
+ *
+ * <p>Calls throw a {@link KubernetesClientException} when the API server fails. Only {@link #view}
+ * and {@code confirm} are safe for concurrent use.
  */
 public final class CommandView implements AutoCloseable {
     /** What is not watched is read again at this age. */
@@ -65,9 +69,10 @@ public final class CommandView implements AutoCloseable {
     private record Listed(ResourceList objects, Instant at) {}
 
     /**
-     * Reads nothing until {@link #refresh}. It closes the client with itself.
+     * Reads nothing until {@link #refresh}. Closing the view closes the client.
      *
-     * @param known whether a preset may read the settings of a pod
+     * @param known tests whether a preset (a description of database software) may read a pod's
+     *     settings
      */
     public CommandView(
             KubernetesClient client,
@@ -89,7 +94,7 @@ public final class CommandView implements AutoCloseable {
         return live.view();
     }
 
-    /** From now on, no earlier list of what is not watched counts. */
+    /** Makes every list so far count as too old, so that unwatched resources are listed again. */
     public void expire() {
         outdated = Instant.now();
     }
@@ -99,7 +104,8 @@ public final class CommandView implements AutoCloseable {
     }
 
     /**
-     * Returns the view once it is complete, all its watches stand, and its lists are not too old.
+     * Returns the view once it is complete, all its watches are established, and its lists are not
+     * too old.
      */
     public ClusterView refresh() throws InterruptedException {
         if (silent.getAndSet(false)) {
@@ -109,6 +115,7 @@ public final class CommandView implements AutoCloseable {
         }
         Instant oldest = oldest();
         follow(oldest);
+        // Only now is it known which storage systems are installed, so their resources come second.
         List<StorageProfile> installed = updater.call(ViewAssembly::installedProfiles);
         installed.stream()
                 .flatMap(profile ->
@@ -123,6 +130,10 @@ public final class CommandView implements AutoCloseable {
         return view();
     }
 
+    /**
+     * Brings every resource up to date, by its watch or by a list that is no older than {@code
+     * oldest}.
+     */
     private void follow(Instant oldest) throws InterruptedException {
         publish();
         for (ResourceWatch watch : updater.watches().all()) {
@@ -153,8 +164,9 @@ public final class CommandView implements AutoCloseable {
     }
 
     /**
-     * The same for some pods of a namespace, and for all that have the labels that they share. It
-     * takes one list.
+     * Reads again, with one list, some pods of a namespace and all others that have the labels
+     * which they share. After the next {@link #refresh}, the view has them as they were then, or
+     * newer.
      */
     public void confirm(List<PodState> pods) throws InterruptedException {
         Map<String, String> shared = new TreeMap<>(pods.getFirst().labels());
@@ -179,8 +191,8 @@ public final class CommandView implements AutoCloseable {
     }
 
     /**
-     * The objects that tell the copies of some volumes. If a server tells them, the next {@link
-     * #refresh} asks it.
+     * Returns the storage systems' objects that describe the copies of some volumes. If any came
+     * from a REST server, the next {@link #refresh} asks the servers again.
      */
     public Set<ObjectId> objectsOfCopies(Collection<String> volumes) {
         Set<ObjectId> all = updater.call(assembly -> assembly.objectsOfCopies(volumes));
@@ -191,7 +203,7 @@ public final class CommandView implements AutoCloseable {
     }
 
     /**
-     * The objects of a kind that the view does not have, such as budgets.
+     * Returns the objects of a kind that the view does not have, such as PodDisruptionBudgets.
      *
      * @param namespace empty: all
      */
@@ -245,8 +257,9 @@ public final class CommandView implements AutoCloseable {
     }
 
     /**
-     * As {@link ListedObjects#refused}. Answers do without CSINodes, CSIDrivers, a storage system's
-     * settings, and the objects of a storage system that has no PersistentVolume.
+     * Returns the needed resources that the user may not list, with the API server's message.
+     * Answers do without CSINodes, CSIDrivers, a storage system's settings, and the objects of a
+     * storage system that has no PersistentVolume.
      */
     public Map<String, String> refused() {
         Map<String, String> refused = new TreeMap<>();
@@ -264,7 +277,10 @@ public final class CommandView implements AutoCloseable {
         return refused;
     }
 
-    /** As {@link Dump#errors}. Each pod among them is read again, for its node. */
+    /**
+     * Returns the objects that cannot be read, like {@link Dump#errors}. Each pod among them is
+     * read again, to find its node.
+     */
     public List<DumpFinding> unreadable() {
         List<DumpFinding> errors = new ArrayList<>();
         live.refused()

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Queue;
 
 /**
- * Begins the first lists of resources, a few at a time and in their order: all at once, the objects
- * in their pages would take a gigabyte in a large cluster. For one thread.
+ * Every watch begins with a list. If all began at once, the objects in their pages would take a
+ * gigabyte in a large cluster. This queue starts the first lists a few at a time, in their order.
+ * For one thread.
  */
 final class FirstLists {
     static final int AT_A_TIME = 3;
@@ -17,7 +18,7 @@ final class FirstLists {
 
     /** Something that is to be listed once. */
     interface Resource {
-        /** Begins, without waiting. */
+        /** Starts the list, without waiting for it. */
         void start();
 
         /** Whether its list is on its way: neither complete, nor failed, nor silent for long. */
@@ -31,7 +32,7 @@ final class FirstLists {
         waiting.add(resource);
     }
 
-    /** Begins with as many as there is room for; to be called whenever there may be some. */
+    /** Starts as many lists as there is room for. Call it whenever a list may have ended. */
     void proceed() {
         listing.removeIf(resource -> !resource.isListing());
         while (listing.size() < AT_A_TIME && !waiting.isEmpty()) {

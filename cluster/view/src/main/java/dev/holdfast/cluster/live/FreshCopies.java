@@ -21,14 +21,19 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has the copies of a pod's volumes read when the pod comes, and lets its scheduling wait once for
- * that. Any thread may ask.
+ * Storage systems with a REST API are polled, so the view (the snapshot of the cluster) may not
+ * know yet where the copies of a volume are when its pod is scheduled. The pod could then land far
+ * from its data. This class asks for a pod's volumes as soon as the pod appears, and lets its
+ * scheduling wait once for the answer. Any thread may ask.
  */
 public final class FreshCopies {
     private static final int MOST_PODS = 10_000;
     private static final Duration LOOK_AGAIN = Duration.ofMillis(2);
 
-    /** After a wait in vain no pod waits for so long: kube-scheduler takes one pod at a time. */
+    /**
+     * After a wait has timed out, no pod waits for this long: kube-scheduler takes one pod at a
+     * time, so each wait delays all others.
+     */
     private static final Duration REST = Duration.ofSeconds(2);
 
     private final Supplier<ClusterView> views;
@@ -37,6 +42,7 @@ public final class FreshCopies {
     private final SequencedMap<String, Reads> pods = new LinkedHashMap<>();
     private long restsUntil = System.nanoTime();
 
+    /** The REST server that knows a volume, and the volume's name there. */
     private record Address(RestSource source, String name) {}
 
     /** The reads that were started for one pod. */
@@ -46,14 +52,17 @@ public final class FreshCopies {
     }
 
     /**
-     * @param drivers those of replicated volumes
+     * @param drivers the CSI drivers of replicated volumes
      */
     FreshCopies(Supplier<ClusterView> views, Set<String> drivers) {
         this.views = views;
         this.drivers = drivers;
     }
 
-    /** To be told before the view has the volume. */
+    /**
+     * Notes which server knows a volume, and asks about the volume if it may be new. Call it before
+     * the view gets the volume.
+     */
     void put(PersistentVolume volume, List<RestSource> sources, boolean mayBeNew) {
         for (RestSource source : sources) {
             source.nameOf(volume)
@@ -70,7 +79,7 @@ public final class FreshCopies {
         addresses.remove(volume);
     }
 
-    /** Starts the reads that a waiting pod has not had. */
+    /** Asks the servers about those volumes of a pending pod that were not yet read for it. */
     synchronized void read(ClusterView view, PodState pod) {
         for (DataVolume data :
                 addresses.isEmpty() ? List.<DataVolume>of() : DataVolume.allOf(view, pod)) {
@@ -96,8 +105,8 @@ public final class FreshCopies {
     }
 
     /**
-     * Whether the view is about to know more of the pod's copies, and the pod may {@link #await}
-     * that. It does not block.
+     * Whether the view is about to know more of the copies of a pod's volumes, and the pod may
+     * {@link #await} that. It does not block.
      */
     public synchronized boolean isBehind(PodState pod) {
         ClusterView view = views.get();
@@ -113,8 +122,8 @@ public final class FreshCopies {
     }
 
     /**
-     * kube-scheduler asks only about a pod whose claims are there, and bound unless they wait for
-     * it.
+     * Whether the view lacks a claim or a volume that must already exist. kube-scheduler asks only
+     * about a pod whose claims exist, and are bound unless they wait for their first consumer.
      */
     private boolean isUnseen(ClusterView view, PodState pod, DataVolume data) {
         if (data.claim() == null) {

@@ -6,7 +6,11 @@ import dev.holdfast.report.DataReport;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What is watched besides the objects of storage systems. */
+/**
+ * The API resources that Holdfast lists or watches to build its view of a cluster, grouped by where
+ * and when they are read. Those that tell where the copies of volumes are come from storage
+ * profiles instead.
+ */
 public final class Kinds {
     /** Policies. */
     public static final ApiResource POLICY =
@@ -41,7 +45,7 @@ public final class Kinds {
     static final ApiResource CSI_DRIVER =
             new ApiResource("storage.k8s.io", "v1", "csidrivers", "CSIDriver", false);
 
-    /** Only the commands list these, if they may. */
+    /** Resources that are never watched. Only commands list them, if they may. */
     static final List<ApiResource> ONLY_LISTED =
             List.of(
                     new ApiResource(
@@ -55,7 +59,10 @@ public final class Kinds {
                     new ApiResource(
                             "resource.k8s.io", "v1", "deviceclasses", "DeviceClass", false));
 
-    /** What changes or refuses new pods. Commands and the dry-run API list these, if they may. */
+    /**
+     * Resources that change or refuse new pods. Commands and the dry-run API list them, if they
+     * may.
+     */
     static final List<ApiResource> OF_ADMISSION =
             List.of(
                     new ApiResource(
@@ -63,7 +70,7 @@ public final class Kinds {
                     new ApiResource("", "v1", "limitranges", "LimitRange", true),
                     new ApiResource("", "v1", "resourcequotas", "ResourceQuota", true));
 
-    /** Mayastor's DiskPools, from the newest version that may be served. */
+    /** Mayastor's DiskPools, in each version that may be served, newest first. */
     static final List<ApiResource> DISK_POOLS =
             Stream.of("v1beta3", "v1beta2")
                     .map(version ->
@@ -94,7 +101,7 @@ public final class Kinds {
     public static final ApiResource VOLUME =
             new ApiResource("", "v1", "persistentvolumes", "PersistentVolume", false);
 
-    /** Watched in all of the cluster. */
+    /** The resources that are watched in the whole cluster. */
     static final List<ApiResource> EVERYWHERE =
             List.of(
                     NODE,
@@ -103,17 +110,20 @@ public final class Kinds {
                             "storage.k8s.io", "v1", "storageclasses", "StorageClass", false),
                     POLICY);
 
-    /** Watched, besides pods, in namespaces that have a policy or are protected. */
+    /**
+     * The resources that are watched, besides pods, in namespaces that have a policy or are
+     * protected.
+     */
     static final List<ApiResource> WITH_POLICY = List.of(CLAIM, STATEFUL_SET);
 
     private Kinds() {}
 
-    /** The names of what every answer needs, besides pods. */
+    /** Returns the names of the resources that every answer needs, besides pods. */
     public static List<String> needed() {
         return Stream.concat(EVERYWHERE.stream(), WITH_POLICY.stream()).map(Kinds::name).toList();
     }
 
-    /** For example {@code replicas.longhorn.io}. */
+    /** Returns a resource's name with its group, for example {@code replicas.longhorn.io}. */
     public static String name(ApiResource resource) {
         return resource.group().isEmpty()
                 ? resource.plural()

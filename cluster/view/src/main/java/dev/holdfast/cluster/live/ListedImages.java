@@ -15,8 +15,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Lists the Kubernetes objects that tell of snapshots and backing images, for a {@link
- * CommandView}. A forbidden list gives no fact. A failed list gives one that says so.
+ * Wiping a node's disk can destroy snapshots and Longhorn's backing images as well as volumes. This
+ * record lists the Kubernetes objects that describe them, for a {@link CommandView}. A forbidden
+ * list gives no fact. A failed list gives a fact that says so.
  *
  * @param lists lists a resource in all namespaces
  */

@@ -43,25 +43,33 @@ import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A running cluster as it is now, read once with the permissions of whoever asks.
+ * The objects of a running cluster, listed once with the user's own permissions. A command that
+ * answers and exits needs no watches, so it starts here. The objects go through the same reader as
+ * a dump's files, which builds the view, the snapshot that questions are then asked of.
  *
- * @param read as from a dump
- * @param refused the resources that the API server did not let them list, and what it said
- * @param namespaces those that were read; one empty name for all
+ * <p>A user may not be allowed to list everything. That is recorded and is no failure, so that an
+ * answer can say what it lacks.
+ *
+ * @param read the view and the findings, as if the objects had come from a dump
+ * @param refused the resources that the user may not list, each with the API server's message
+ * @param namespaces the namespaces that were read; one empty name for all
  * @param additions what the view of {@code read} lacks, because no object says it: the {@linkplain
- *     VolumeState#unread stand-ins} for storage systems that they may not list, and that Longhorn's
- *     backing images were listed, even if there are none
+ *     VolumeState#unread stand-ins} for storage systems that the user may not list, and that
+ *     Longhorn's backing images were listed, even if there are none
  */
 public record ListedObjects(
         Dump read, Map<String, String> refused, List<String> namespaces, List<Change> additions) {
 
-    /** Its key in {@link #refused}. */
+    /**
+     * The key in {@link #refused} for the Lease in which {@code holdfast drain} records wiped
+     * volume copies.
+     */
     public static final String DRAIN_LEASE = "the copies that holdfast drain has wiped";
 
     private static final Pattern NAMESPACE = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
 
     /**
-     * Lists all that rules read. A resource that the API server does not know is left out.
+     * Lists all objects that rules read. A resource that the API server does not know is left out.
      *
      * @param asked where pods, claims, StatefulSets and policies are looked for; empty: everywhere.
      *     The namespaces of the Ceph clusters that keep their volumes are read, too, as far as the
@@ -116,7 +124,7 @@ public record ListedObjects(
      * Lists the PodDisruptionBudgets. A missing permission is only noted.
      *
      * @param namespaces where they are looked for; an empty name: everywhere
-     * @param objects gets each as it is
+     * @param objects receives each budget as the API server sent it
      * @throws KubernetesClientException when the API server fails
      */
     public static DisruptionBudgets budgets(
@@ -185,7 +193,10 @@ public record ListedObjects(
         }
     }
 
-    /** Answers do without what the user may not read. A request that failed says nothing. */
+    /**
+     * Rethrows any failure but a missing permission. Answers can do without what the user may not
+     * read, but a request that failed tells nothing about the cluster.
+     */
     private static void requireForbidden(KubernetesClientException failure) {
         if (!ApiErrors.isForbidden(failure)) {
             throw failure;
@@ -200,6 +211,10 @@ public record ListedObjects(
         }
     }
 
+    /**
+     * Sends the list requests. The volumes and StorageClasses come early, because they show which
+     * storage systems' objects are worth listing.
+     */
     private static final class Reader {
         private final KubernetesClient client;
         private final List<StorageProfile> profiles;
@@ -207,6 +222,8 @@ public record ListedObjects(
         private final ObjectSink sink;
         private final Map<String, String> refused;
         private final Consumer<ApiResource> progress;
+
+        /** The storage systems that have a PersistentVolume. */
         private final Set<StorageProfile> used = new LinkedHashSet<>();
 
         /** The storage systems that have a StorageClass or a CSIDriver. */
@@ -229,7 +246,10 @@ public record ListedObjects(
             this.refused = refused;
         }
 
-        /** Adds the further namespaces that it reads to these. */
+        /**
+         * Lists everything, and adds to {@code namespaces} those of the Ceph clusters that it also
+         * reads.
+         */
         void all(List<String> namespaces, Consumer<Change> additions) {
             Kinds.EVERYWHERE.stream()
                     .filter(each -> !each.namespaced())
@@ -248,10 +268,12 @@ public record ListedObjects(
                 needed.addAll(cephOf.getOrDefault(namespace, Set.of()));
             }
             needed.removeAll(namespaces);
-            // Without its pods the volumes of a Ceph cluster are unknown, and said to be.
+            // A refusal is not recorded: without its pods, a Ceph cluster's volumes are reported as
+            // unknown.
             needed.forEach(namespace -> within(namespace, (_, _) -> {}));
             namespaces.addAll(needed);
-            // Before the copies: a drain forgets a copy once its storage system knows.
+            // The Lease is read before the volume copies. A drain drops a wiped copy from it once
+            // the storage system knows of the loss, so the other order could miss the loss in both.
             drainLease(
                             client,
                             cause -> {
@@ -294,7 +316,7 @@ public record ListedObjects(
                         .limit(1)
                         .forEach(pools -> list(pools, "", (_, _) -> {}));
             }
-            // Without it the system's default counts.
+            // If a setting may not be listed, the storage system's default counts.
             Stream.concat(used.stream(), offered.stream())
                     .distinct()
                     .flatMap(profile -> profile.settings().stream())
@@ -321,6 +343,7 @@ public record ListedObjects(
             }
         }
 
+        /** Lists the policies, pods, claims, StatefulSets and DataReports of a namespace. */
         private void within(String namespace, BiConsumer<String, String> forbidden) {
             Stream.of(Kinds.EVERYWHERE, List.of(Kinds.POD), Kinds.WITH_POLICY)
                     .flatMap(List::stream)
@@ -371,7 +394,10 @@ public record ListedObjects(
                     .forEach(offered::add);
         }
 
-        /** Rook names a Ceph cluster after its namespace. */
+        /**
+         * Notes the Ceph cluster that holds a volume. Rook names a Ceph cluster after its
+         * namespace.
+         */
         private void ceph(Field volume) {
             Field csi = volume.at("csi");
             String cluster = csi.at("volumeAttributes").at("clusterID").text();
@@ -383,7 +409,7 @@ public record ListedObjects(
             }
         }
 
-        /** Only the objects of storage systems that are in use are asked for. */
+        /** Notes a PersistentVolume's storage system as used, so that its objects are listed. */
         private void storage(Map<String, Object> object) {
             try {
                 if (reader.read(object).orElseThrow()

@@ -22,28 +22,39 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the {@link DatabaseFacts} of a live view up to date, one namespace at a time. For the
- * thread that makes views.
+ * Presets (descriptions of database software) derive {@link DatabaseFacts} from the objects of a
+ * namespace, such as a database's health and what it depends on. That is too slow to repeat for
+ * every event. This class marks the namespaces that have changed, and remakes their facts one at a
+ * time, with pauses so that no namespace takes much of the time. For the thread that updates the
+ * view.
  *
  * <p>A policy is {@linkplain DatabaseFacts#pending pending} while its facts would be misleading: it
- * is new, its first member is Ready and the facts were made without any, or a list that the facts
- * need is on its way. For example, the first Kafka broker names a ZooKeeper in a namespace that is
- * not watched yet.
+ * is new, its first pod is Ready and the facts were made without any, or a list that the facts need
+ * is on its way. For example, the first Kafka broker names a ZooKeeper in a namespace that is not
+ * watched yet.
  */
 final class LiveFacts {
     private static final Logger LOG = LoggerFactory.getLogger(LiveFacts.class);
 
-    /** After so long the events have their turn again. */
+    /**
+     * After this time {@link #proceed} starts no further namespace, so that events are handled
+     * again.
+     */
     private static final long ROUND = Duration.ofMillis(20).toNanos();
 
-    /** A namespace rests so long, or {@link #REST} times as long as it took. */
+    /**
+     * The shortest pause before a namespace's facts are made again, unless a policy waits for them.
+     */
     private static final long GAP = Duration.ofMillis(100).toNanos();
 
+    /**
+     * The pause is also this many times as long as the work took: a namespace gets 5 % of the time.
+     */
     private static final int REST = 19;
 
     /**
-     * A tenant that keeps changing an address must not make others' namespaces be listed all the
-     * time.
+     * How often a namespace may give up namespaces that it depended on. A tenant that keeps
+     * changing an address must not make others' namespaces be listed all the time.
      */
     private static final long BETWEEN_RELEASES = Duration.ofMinutes(1).toNanos();
 
@@ -55,24 +66,27 @@ final class LiveFacts {
     private final AffectedNamespaces changes;
     private final NeededNamespaces needs = new NeededNamespaces();
     private final Map<String, Known> known = new HashMap<>();
+
+    /** The namespaces whose facts must be made again. */
     private final Set<String> due = new LinkedHashSet<>();
 
     /** The keys of the policies that wait for their facts, by namespace. */
     private final Map<String, Set<String>> pending = new HashMap<>();
 
-    /** Those whose facts were made while a list that they need was on its way. */
+    /** The namespaces whose facts were made while a list that they need was on its way. */
     private final Set<String> incomplete = new HashSet<>();
 
-    /** The needed namespaces that cannot be followed. */
+    /** The namespaces that others depend on, and that cannot be listed or watched. */
     private Set<String> lost = Set.of();
 
-    /** When a namespace last stopped to need another, if that was a moment ago. */
+    /** When each namespace last gave up another, if that was within {@link #BETWEEN_RELEASES}. */
     private final Map<String, Long> releasedAt = new HashMap<>();
 
     /**
      * The last facts of a namespace.
      *
-     * @param offers whether they were made for others to look at, and with all its resources
+     * @param offers whether the facts were made for other namespaces to use, and with all resources
+     *     listed
      * @param policies the keys of the policies that the facts were made for
      * @param withoutMembers the keys of the policies that had no pod at that time
      */
@@ -85,7 +99,7 @@ final class LiveFacts {
             long cost) {}
 
     /**
-     * @param exists tests the name of a namespace
+     * @param exists tests whether a namespace may exist
      */
     LiveFacts(
             FactMaker maker,
@@ -152,12 +166,15 @@ final class LiveFacts {
         pending.computeIfAbsent(namespace, _ -> new HashSet<>()).add(key);
     }
 
-    /** Something has changed that presets may read there. */
+    /** Marks a namespace in which something has changed that presets may read. */
     void touch(String namespace) {
         due.add(namespace);
     }
 
-    /** A namespace has come or gone, or has changed. */
+    /**
+     * Is told that a Namespace was added, changed or deleted. If its existence has changed, the
+     * namespaces whose databases name it get new facts.
+     */
     void noteNamespace(String name) {
         if (exists.test(name) == needs.needing(name).isEmpty()) {
             due.addAll(needs.naming(name));
@@ -173,7 +190,10 @@ final class LiveFacts {
         return all;
     }
 
-    /** Notices what changes without an event. */
+    /**
+     * Notices what changes without an event: a needed namespace can no longer be watched or can be
+     * again, or a namespace may give up others again.
+     */
     void look() {
         Set<String> now =
                 needs.all().stream()
@@ -195,7 +215,7 @@ final class LiveFacts {
         due.addAll(over);
     }
 
-    /** Whether it wants to {@link #proceed} soon, even if no event comes. */
+    /** Whether {@link #proceed} should be called soon, even if no event comes. */
     boolean hasWork() {
         return !due.isEmpty() || !incomplete.isEmpty();
     }
@@ -204,7 +224,7 @@ final class LiveFacts {
         return !pending.isEmpty();
     }
 
-    /** Does a part of what is due. */
+    /** Makes the facts of the namespaces that are due, for about one {@link #ROUND}. */
     void proceed() {
         long start = System.nanoTime();
         incomplete.stream()
@@ -245,7 +265,7 @@ final class LiveFacts {
                         && needs.needing(namespace).stream().anyMatch(pending::containsKey));
     }
 
-    /** Whether a needed namespace is still to be read. */
+    /** Whether this namespace depends on another whose facts are still to come. */
     private boolean lacksOffer(String namespace) {
         return needs.neededBy(namespace).stream()
                 .filter(other ->
@@ -253,6 +273,10 @@ final class LiveFacts {
                 .anyMatch(other -> namespaces.whyUnlisted(other).isEmpty());
     }
 
+    /**
+     * Makes the facts of one namespace and puts them into the view. Its policies stay pending if a
+     * list was missing, and the namespaces that depend on it are marked if it has changed for them.
+     */
     private void make(String namespace) {
         ClusterView view = assembly.view();
         boolean offered =
@@ -319,7 +343,10 @@ final class LiveFacts {
                                         .formatted(NeededNamespaces.MOST, other));
     }
 
-    /** Whatever a tenant writes, only the answers for its own namespace may suffer. */
+    /**
+     * Calls the presets. A failure is caught, so that whatever a tenant writes can harm only the
+     * answers for its own namespace.
+     */
     private FactMaker.Made made(
             ClusterView view, String namespace, boolean offered, Set<String> policies) {
         try {
@@ -338,6 +365,7 @@ final class LiveFacts {
         }
     }
 
+    /** Records the other namespaces that this one depends on, and starts or ends their watches. */
     private void lookAt(String namespace, Set<String> others) {
         boolean releases =
                 !others.containsAll(needs.neededBy(namespace))
@@ -356,7 +384,7 @@ final class LiveFacts {
         pending.remove(namespace);
         incomplete.remove(namespace);
         assembly.put(namespace, DatabaseFacts.NONE);
-        // The page may ask about the databases of a namespace without a policy.
+        // The web page may ask about the databases of a namespace without a policy.
         if (!assembly.view().hasPods(namespace)
                 && assembly.view().protection(namespace).isEmpty()) {
             objects.forget(namespace);

@@ -13,16 +13,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How a running cluster is watched.
+ * The settings of a {@link LiveView}: which namespaces, pods and storage systems it watches, and
+ * how long it believes old data when the API server is silent. A copy here is a replica of a volume
+ * on a node.
  *
- * @param profiles of storage systems; those whose CustomResourceDefinitions exist are watched, and
- *     those over REST count only as {@code endpoints}
- * @param endpoints of storage systems that are asked over REST, each of another profile
+ * @param profiles the descriptions of storage systems. A system is watched if its
+ *     CustomResourceDefinitions exist; one with a REST API counts only in {@code endpoints}
+ * @param endpoints the REST servers of storage systems, at most one for each profile
  * @param podSelector a label selector for the pods to watch; empty: all pods of namespaces that
- *     have a policy. Pods that do not match are as if they were not there, members too. It does not
+ *     have a policy. A pod that does not match counts as absent, even a database's. It does not
  *     apply to protected namespaces, nor where {@link #watchesEveryPod}
  * @param protect which namespaces get generated policies
- * @param locality where pods without a policy get scores
+ * @param locality where pods without a policy are placed beside their volumes
  * @param probe how often the API server is asked whether it is there, and for new kinds of storage
  *     objects
  * @param staleAfter copies are marked stale when the API server was silent, or their resource could
@@ -48,8 +50,9 @@ public record LiveOptions(
     }
 
     /**
-     * Everybody who speaks of copies; those over REST first, since they were asked for. Those that
-     * nobody asks are there, too: their profiles say what the volumes' affinity means.
+     * Returns all profiles that describe copies of volumes. Those with an endpoint come first,
+     * since the user configured them. REST profiles without one are included too, because they say
+     * what a volume's node affinity means.
      */
     List<StorageProfile> speakers() {
         return Stream.of(
@@ -61,7 +64,7 @@ public record LiveOptions(
                 .toList();
     }
 
-    /** The same with other storage systems. */
+    /** Returns these options with other storage systems. */
     public LiveOptions with(List<StorageProfile> otherProfiles, List<RestEndpoint> otherEndpoints) {
         return withStorage(otherProfiles, otherEndpoints, command);
     }
@@ -86,20 +89,21 @@ public record LiveOptions(
                 ofCommand);
     }
 
-    /** The same with another selector of pods. */
+    /** Returns these options with another selector of pods. */
     public LiveOptions selecting(Optional<String> selector) {
         return withScope(selector, protect, locality);
     }
 
-    /** The same with other namespaces protected. */
+    /** Returns these options with other protected namespaces. */
     public LiveOptions protecting(ProtectedNamespaces other) {
         return withScope(podSelector, other, locality);
     }
 
     /**
-     * The same with locality in all namespaces, or only in those with the label.
+     * Returns these options with pods placed beside their volumes in all namespaces, or only in
+     * those with the label.
      *
-     * @param aliases those of Holdfast's kube-scheduler
+     * @param aliases further names of Holdfast's kube-scheduler
      * @param own Holdfast's namespace
      */
     public LiveOptions withLocality(boolean all, Set<String> aliases, String own) {
@@ -148,8 +152,8 @@ public record LiveOptions(
     }
 
     /**
-     * The same, believed for other times, and with a probe that comes at least four times before
-     * copies are stale.
+     * Returns these options with other limits for old data, and with a probe that comes at least
+     * four times before copies are stale.
      */
     public LiveOptions believedFor(Duration newStaleAfter, Duration newLostAfter) {
         Duration often = newStaleAfter.dividedBy(4);

@@ -27,11 +27,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The view of a running cluster. Nodes, PersistentVolumes, StorageClasses, policies and reports are
- * watched everywhere; pods, claims and StatefulSets in the namespaces that have a policy, are
- * protected, or have a database that others need, so that a cluster costs no more than its database
- * namespaces. Of every object only what rules read is kept. All events go through one queue to one
- * thread, which publishes the view in a volatile field: readers never wait.
+ * The scheduler extender and the webhooks must answer at once, without asking the API server. They
+ * read a view, an immutable snapshot of the cluster, which this class keeps current by watches. It
+ * also probes the API server, so that callers can tell when the view is too old.
+ *
+ * <p>Nodes, PersistentVolumes, StorageClasses, policies and reports are watched everywhere. Pods,
+ * claims and StatefulSets are watched in the namespaces that have a policy, are protected, place
+ * pods beside their volumes, or have a database that others need. So a cluster costs no more than
+ * those namespaces. Of every object only what rules read is kept. All events go through one queue
+ * to one thread, which publishes the view in a volatile field: readers never wait.
  *
  * <p>A policy enters the view when the first lists of its namespace are in. Objects that cannot be
  * read are reported by {@link #refused} and leave what was known of them before in place.
@@ -50,7 +54,10 @@ public final class LiveView implements AutoCloseable {
     private final AtomicBoolean looking = new AtomicBoolean();
     private final ServedResources served;
 
-    /** Whether the last look has shown that the API server answers, so that no probe must. */
+    /**
+     * Whether the last {@link #look} got an answer from the API server, so that the next probe
+     * needs no request.
+     */
     private final AtomicBoolean heard = new AtomicBoolean();
 
     private final AtomicLong restores = new AtomicLong();
@@ -82,13 +89,13 @@ public final class LiveView implements AutoCloseable {
                 Thread.ofPlatform().name(name).daemon().factory());
     }
 
-    /** Starts to watch; does not wait. The client stays the caller's. */
+    /** Starts to watch, without waiting. The caller remains responsible for closing the client. */
     public static LiveView start(
             KubernetesClient client, LiveOptions options, ViewListener listener) {
         return start(client, options, FactMaker.NONE, listener);
     }
 
-    /** The same for a view that has what presets know. */
+    /** Starts to watch, and keeps the database facts from {@code facts} in the view. */
     static LiveView start(
             KubernetesClient client, LiveOptions options, FactMaker facts, ViewListener listener) {
         LiveView live = new LiveView(client, options, facts, listener);
@@ -101,7 +108,10 @@ public final class LiveView implements AutoCloseable {
         return live;
     }
 
-    /** From now on it also watches each namespace where a waiting pod has the label Required. */
+    /**
+     * From now on, also watches each namespace in which an unscheduled pod has the locality label
+     * {@code Required}.
+     */
     public void followRequiredPods(KubernetesClient client) {
         if (!options.watchesEveryPod()) {
             ListRequest waiting =
@@ -125,14 +135,14 @@ public final class LiveView implements AutoCloseable {
         return updater;
     }
 
-    /** The newest view; empty until {@link #notReady} is. */
+    /** Returns the newest view. It is incomplete while {@link #notReady} gives a reason. */
     public ClusterView view() {
         return updater.view();
     }
 
     /**
-     * Why the view is not complete yet; empty from when it first was, but while everything is
-     * listed again after etcd was restored.
+     * Returns why the view is not complete yet. Once it was complete, the result is empty, except
+     * while everything is listed again after a restore of etcd.
      */
     public Optional<String> notReady() {
         return startsOver
@@ -151,8 +161,8 @@ public final class LiveView implements AutoCloseable {
     }
 
     /**
-     * Why the view is not to be believed any more, a text that does not vary while the cause stays;
-     * empty while {@link #silence} is below the limit.
+     * Returns why the view is too old to believe, in a text that stays the same while the cause
+     * does. Empty while {@link #silence} is below {@link LiveOptions#lostAfter}.
      */
     public Optional<String> tooOld() {
         return Optional.ofNullable(watches.health().tooOld());
@@ -173,17 +183,20 @@ public final class LiveView implements AutoCloseable {
         return restores.get();
     }
 
-    /** What a pod may wait for. */
+    /**
+     * Returns what lets a pod's scheduling wait for the newest data about the copies of its
+     * volumes.
+     */
     public FreshCopies fresh() {
         return updater.fresh();
     }
 
-    /** What presets read besides the view. */
+    /** Returns the objects that presets read besides the view, such as operators' resources. */
     public OperatorObjects objects() {
         return updater.objects();
     }
 
-    /** How each watched resource and each REST server is. */
+    /** Returns the health of each watched resource and each REST server. */
     public List<SourceState> sources() {
         long answered = watches.health().answered();
         List<SourceState> states = new ArrayList<>(watches.copies().unknown());
@@ -197,6 +210,7 @@ public final class LiveView implements AutoCloseable {
         return updater.refused();
     }
 
+    /** Checks that the API server answers, and starts a {@link #look} unless one is running. */
     private void probe() {
         try {
             if (!heard.getAndSet(false) || looking.get()) {
@@ -226,7 +240,10 @@ public final class LiveView implements AutoCloseable {
         }
     }
 
-    /** What is slow or fails here keeps neither probes nor other resources waiting. */
+    /**
+     * Checks for a restore of etcd, for new or removed resources, and for broken watches. It has
+     * its own thread, so that a slow or failed request here delays no probe and no watch.
+     */
     private void look() {
         try {
             lookAtRevision();

@@ -9,8 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What may be believed of a {@link LiveView} now. It exists before the watch starts, so the
- * listener of the watch can be given it. Safe for use by many threads.
+ * A watched view (snapshot of the cluster) is incomplete just after the start, and goes out of date
+ * when the API server is silent. An answer from it could then be wrong. This class gives callers
+ * the view of a {@link LiveView} together with whether it may be believed now.
+ *
+ * <p>It exists before the watches start, so their listener can be given it. Safe for use by many
+ * threads.
  */
 public final class LiveViewState {
     private static final String NOT_STARTED = "the watch of the cluster has not started";
@@ -23,14 +27,17 @@ public final class LiveViewState {
         this.options = options;
     }
 
-    /** Starts the watch, once. The caller closes it, and the client stays the caller's. */
+    /** Starts the watches; call it once. The caller closes the result, and the client. */
     public LiveView start(KubernetesClient client, FactMaker facts, ViewListener listener) {
         LiveView live = LiveView.start(client, options, facts, listener);
         started = Optional.of(live);
         return live;
     }
 
-    /** The view if it is complete and not too old; else why it is not. */
+    /**
+     * Returns the view if it is complete and not too old, and otherwise the reason. A view that is
+     * too old is still included while its policies are current.
+     */
     public ViewState state() {
         return started.map(LiveViewState::state)
                 .orElseGet(() -> new ViewState.Incomplete(NOT_STARTED));
@@ -61,22 +68,24 @@ public final class LiveViewState {
         return options;
     }
 
-    /** As {@link LiveView#objects}, once the watch has started. */
+    /** Returns the objects that presets read besides the view. Fails before {@link #start}. */
     public OperatorObjects objects() {
         return started.orElseThrow(() -> new IllegalStateException(NOT_STARTED)).objects();
     }
 
-    /** As {@link LiveView#sources}. */
+    /** Returns the health of each watch and REST server; nothing before {@link #start}. */
     public List<SourceState> sources() {
         return started.map(LiveView::sources).orElse(List.of());
     }
 
-    /** As {@link LiveView#refused}. */
+    /**
+     * Returns the objects that cannot be read, with their problems; nothing before {@link #start}.
+     */
     public Map<ObjectId, List<Problem>> refused() {
         return started.map(LiveView::refused).orElse(Map.of());
     }
 
-    /** As {@link LiveView#restores}. */
+    /** Returns how many times etcd was seen to be restored from a backup. */
     public long restores() {
         return started.map(LiveView::restores).orElse(0L);
     }

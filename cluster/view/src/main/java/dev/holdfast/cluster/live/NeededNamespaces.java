@@ -9,9 +9,17 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Which namespace's databases may need those of which other. For one thread. */
+/**
+ * A database may depend on one in another namespace, as Kafka does on a ZooKeeper that its settings
+ * name. That namespace must then be watched, too. This class records these dependencies in both
+ * directions. A namespace is <em>named</em> if an address points to it, and <em>needed</em> if it
+ * also exists and is within the limit of {@link #MOST}. For one thread.
+ */
 final class NeededNamespaces {
-    /** Tenants write the addresses, and each namespace costs three watches. */
+    /**
+     * The most namespaces that one may need. Tenants write the addresses, and each namespace costs
+     * three watches.
+     */
     static final int MOST = 8;
 
     private final Map<String, Set<String>> named = new HashMap<>();
@@ -20,10 +28,10 @@ final class NeededNamespaces {
     private final Map<String, Set<String>> neededBy = new HashMap<>();
 
     /**
-     * Notes where the databases of a namespace look.
+     * Sets the namespaces that the databases of one namespace name.
      *
-     * @param exists an address outside the cluster seems to name a namespace, too
-     * @param releases whether those that it no longer names stop to be needed
+     * @param exists tests a name, since an address outside the cluster may seem to name a namespace
+     * @param releases whether namespaces that are no longer named stop being needed
      * @return the namespaces that are needed now and were not, or the other way round
      */
     Set<String> put(
@@ -42,6 +50,10 @@ final class NeededNamespaces {
                         .collect(Collectors.toSet()));
     }
 
+    /**
+     * Replaces a namespace's entries in a map and in its inverse. Returns the namespaces that got
+     * their first entry in the inverse, or lost their last.
+     */
     private static Set<String> replace(
             Map<String, Set<String>> forth,
             Map<String, Set<String>> back,
@@ -68,21 +80,22 @@ final class NeededNamespaces {
         return turned;
     }
 
+    /** Returns the namespaces that the databases of this namespace need. */
     Set<String> neededBy(String namespace) {
         return needed.getOrDefault(namespace, Set.of());
     }
 
-    /** Those whose databases may need one of this namespace. */
+    /** Returns the namespaces whose databases may need one in this namespace. */
     Set<String> needing(String namespace) {
         return neededBy.getOrDefault(namespace, Set.of());
     }
 
-    /** The same, whether or not the namespace exists. */
+    /** Returns the namespaces whose databases name this namespace, whether or not it exists. */
     Set<String> naming(String namespace) {
         return namedBy.getOrDefault(namespace, Set.of());
     }
 
-    /** All that some other namespace needs. */
+    /** Returns every namespace that some other namespace needs. */
     Set<String> all() {
         return neededBy.keySet();
     }

@@ -13,19 +13,24 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The objects of one kind as plain trees. One thread changes it, and any may read it. */
+/**
+ * Holds the watched objects of one kind that presets (descriptions of database software) read, such
+ * as an operator's custom resources, as trees of maps and lists. Tenants write these objects, so
+ * each namespace has a size limit. Beyond it, the namespace's objects count as unknown. One thread
+ * changes the store, and any may read it.
+ */
 final class ObjectStore {
-    /** Of one namespace. A tenant's objects must not fill the heap. */
+    /** The limit for one namespace. A tenant's objects must not fill the heap. */
     static final long MOST_BYTES = 16 << 20;
 
-    /** Stands for an object that found no room. */
+    /** Stands for an object that did not fit within the limit. */
     private static final Map<?, ?> LEFT_OUT = Map.of();
 
     private final Map<String, SortedMap<String, Map<?, ?>>> objects = new HashMap<>();
     private final Map<String, Long> bytes = new HashMap<>();
     private boolean roomAgain;
 
-    /** Whether that has changed what presets read. */
+    /** Stores an object, and returns whether anything that presets read has changed. */
     synchronized boolean put(Map<?, ?> object) {
         ObjectId id = ObjectId.of(object);
         Map<?, ?> read = id.is("apps", "Deployment") ? deployment(id, object) : reduced(object);
@@ -41,7 +46,10 @@ final class ObjectStore {
         return !kept.equals(before);
     }
 
-    /** A large cluster has tens of thousands. Only their size and Holdfast's annotations count. */
+    /**
+     * Reduces a Deployment to its replica count and Holdfast's annotations. Nothing else is read,
+     * and a large cluster has tens of thousands.
+     */
     private static Map<?, ?> deployment(ObjectId id, Map<?, ?> object) {
         Field root = Field.root(object);
         Map<String, String> annotations =
@@ -64,7 +72,7 @@ final class ObjectStore {
                 SharedValues.of(Map.of("replicas", root.at("spec").at("replicas").number(1))));
     }
 
-    /** Whether it was there. */
+    /** Removes an object, and returns whether it was there. */
     synchronized boolean remove(ObjectId id) {
         @Nullable SortedMap<String, Map<?, ?>> its = objects.get(id.namespace());
         @Nullable Map<?, ?> before = its == null ? null : its.remove(id.name());
@@ -88,8 +96,8 @@ final class ObjectStore {
     }
 
     /**
-     * A copy of those in a namespace, or in all, by their names in order; empty if some found no
-     * room.
+     * Returns a copy of a namespace's objects, sorted by name; the empty name gives all namespaces.
+     * The result is empty if some objects did not fit.
      */
     synchronized Optional<Map<String, Map<?, ?>>> in(String namespace) {
         SortedMap<String, Map<?, ?>> copy =
@@ -101,7 +109,7 @@ final class ObjectStore {
         return copy.containsValue(LEFT_OUT) ? Optional.empty() : Optional.of(copy);
     }
 
-    /** Without what changes all the time, or only repeats the spec. */
+    /** Drops the resourceVersion, which changes all the time, and kubectl's copy of the spec. */
     private static Map<?, ?> reduced(Map<?, ?> object) {
         Map<Object, Object> metadata =
                 new HashMap<>((Map<?, ?>) Objects.requireNonNull(object.get("metadata")));

@@ -15,12 +15,16 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * The operators' resources, Deployments and ConfigMaps that presets read. A kind is watched from
- * when somebody first asks for it in a namespace. No public method waits. Safe for use by many
- * threads.
+ * Presets (descriptions of database software) read objects that the view of the cluster does not
+ * have: operators' resources, Deployments and ConfigMaps. Which kinds they need depends on the
+ * databases that they find. So this class watches a kind from when somebody first asks for it in a
+ * namespace. No public method waits. Safe for use by many threads.
  */
 public final class OperatorObjects {
-    /** A watch begins far more slowly than a list answers. That adds up over many namespaces. */
+    /**
+     * Up to this many watches, a caller waits for a new one. A watch begins far more slowly than a
+     * list answers, and that adds up over many namespaces.
+     */
     static final int MOST_AWAITED = 50;
 
     private final OperatorWatch.Shared shared;
@@ -35,6 +39,7 @@ public final class OperatorObjects {
      */
     private record Scope(ApiResource kind, String namespace) {}
 
+    /** A watch, and the namespaces for which it was asked. */
     private record Followed(OperatorWatch watch, Set<String> askers) {}
 
     /**
@@ -71,7 +76,8 @@ public final class OperatorObjects {
     }
 
     /**
-     * The same, but only while their watch stands. Otherwise the caller lists them.
+     * Returns the objects of a kind in a namespace, but only while their watch is established.
+     * Otherwise the result is empty, and the caller lists them.
      *
      * @param namespace empty: all
      */
@@ -79,7 +85,10 @@ public final class OperatorObjects {
         return watch(kind, namespace).current().flatMap(objects -> objects.in(namespace));
     }
 
-    /** Beyond {@link #MOST_AWAITED} watches it only starts the watch. */
+    /**
+     * Starts a watch and waits for its first attempt. Beyond {@link #MOST_AWAITED} watches it does
+     * not wait.
+     */
     void awaitFirstList(ApiResource kind, String namespace) {
         OperatorWatch watch = watch(kind, namespace);
         if (hasFewWatches()) {
@@ -91,7 +100,10 @@ public final class OperatorObjects {
         return watches.size() <= MOST_AWAITED;
     }
 
-    /** Why {@link #in} is empty: the beginning of a sentence that ends in the kind. */
+    /**
+     * Returns why {@link #in} is empty, as a sentence that ends in the resource's name, without a
+     * period.
+     */
     public String whyUnknown(ApiResource kind, String namespace) {
         return switch (watch(kind, namespace).state()) {
                     case OperatorWatch.State.Reading() -> "Holdfast has yet to list ";

@@ -19,8 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows one kind of the objects that presets read, in one namespace or in all. Its definition may
- * come, go and change its version, and so may the permission. It has a virtual thread of its own.
+ * Watches one kind for {@link OperatorObjects}, such as an operator's custom resource, in one
+ * namespace or in all. The kind's CustomResourceDefinition may be installed, removed or change its
+ * version at any time, and the permission may come and go. So a virtual thread of its own keeps
+ * trying, with growing pauses, and {@link #state} says what is known meanwhile.
  */
 final class OperatorWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OperatorWatch.class);
@@ -42,9 +44,11 @@ final class OperatorWatch implements AutoCloseable {
     private final long started = System.nanoTime();
     private long heard = started;
     private volatile State state = new State.Reading();
+
+    /** The watch of the current attempt, once it is established. */
     private volatile @Nullable TreeWatch standing;
 
-    /** The number of restores when that watch began. */
+    /** How many restores of etcd were known when the current watch began. */
     private volatile long standsSince;
 
     private final CompletableFuture<Boolean> attempted = new CompletableFuture<>();
@@ -67,7 +71,7 @@ final class OperatorWatch implements AutoCloseable {
         /** The first list is on its way. */
         record Reading() implements State {}
 
-        /** A kind that the API server does not know has none. */
+        /** The objects are known. A kind that the API server does not serve has none. */
         record Read(ObjectStore objects) implements State {}
 
         record Forbidden() implements State {}
@@ -96,7 +100,7 @@ final class OperatorWatch implements AutoCloseable {
         return state;
     }
 
-    /** The objects, while their watch stands. */
+    /** Returns the objects, but only while their watch is established. */
     Optional<ObjectStore> current() {
         @Nullable TreeWatch watch = standing;
         return watch != null
@@ -136,7 +140,10 @@ final class OperatorWatch implements AutoCloseable {
         }
     }
 
-    /** Lists, and follows for as long as that works; false if it did not. */
+    /**
+     * Lists the objects, and watches them for as long as that works. Returns false if no watch
+     * began.
+     */
     private boolean attempt() throws InterruptedException {
         ObjectStore objects = new ObjectStore();
         long restores = shared.restores.getAsLong();
@@ -206,6 +213,7 @@ final class OperatorWatch implements AutoCloseable {
                 });
     }
 
+    /** Waits for a watch to be established. Returns false if it is forbidden or takes too long. */
     private boolean comes(TreeWatch watch) throws InterruptedException {
         long since = System.nanoTime();
         while (!watch.isWatching()) {
@@ -222,8 +230,9 @@ final class OperatorWatch implements AutoCloseable {
     }
 
     /**
-     * A first list is waited for, and what was seen last counts, each for a while. After that a red
-     * health must not stop drains for ever.
+     * Records a failed attempt. Unless it was forbidden, the state stays for a while: a first list
+     * is still awaited, or the objects last seen still count. Then they become unknown, so that an
+     * old sign of bad health does not stop drains for ever.
      */
     private void failed(boolean forbidden, String cause) {
         if (!forbidden

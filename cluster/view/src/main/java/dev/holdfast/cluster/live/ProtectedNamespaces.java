@@ -8,10 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which namespaces are protected. The label {@link WellKnown#PROTECT} wins over what this says.
+ * In a protected namespace, Holdfast generates a policy for each database that it recognises. This
+ * record says which namespaces are protected by the configuration. A namespace's label {@link
+ * WellKnown#PROTECT} overrides it.
  *
  * @param all how namespaces without the label are protected; empty: not at all
- * @param except those that only the label protects
+ * @param except the namespaces that only the label protects
  */
 public record ProtectedNamespaces(Optional<Enforcement> all, Set<String> except) {
     /** Only the label protects. */
@@ -22,7 +24,7 @@ public record ProtectedNamespaces(Optional<Enforcement> all, Set<String> except)
         except = Set.copyOf(except);
     }
 
-    /** For all namespaces but those of Kubernetes, and Holdfast's own. */
+    /** Applies {@code all} to every namespace except those of Kubernetes and Holdfast's own. */
     public static ProtectedNamespaces of(Optional<Enforcement> all, String own) {
         return new ProtectedNamespaces(
                 all, Set.copyOf(List.of("kube-system", "kube-public", "kube-node-lease", own)));

@@ -11,8 +11,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the changes of pods that concern no database, so that a rollout of a stateless application
- * causes no work. For the thread that makes views.
+ * Most pod events come from stateless applications, and concern no database. This class recognises
+ * those changes as quiet, so that a rollout of such an application causes no work for presets (the
+ * descriptions of database software) or for the listener. For the thread that updates the view.
  */
 final class QuietPods {
     private final Predicate<PodState> known;
@@ -28,21 +29,23 @@ final class QuietPods {
     }
 
     /**
-     * To be asked about every change of a pod, once.
+     * Whether a change of a pod concerns no database. Call it exactly once for every change,
+     * because it counts the pods of ReplicaSets.
      *
      * @param before null for a new pod
      * @param now null for one that is gone
      */
     boolean isQuiet(ClusterView view, @Nullable PodState before, @Nullable PodState now) {
-        // Only a look at its Deployment tells whether a ReplicaSet keeps data. If it does, a policy
-        // selects the next pods.
+        // The first and the last pod of a ReplicaSet are never quiet: only its Deployment tells
+        // whether it keeps data. If it does, a policy selects the next pods.
         boolean first = now != null && count(now, 1) == 1;
         boolean last = before != null && count(before, -1) == 0;
         return !first && !last && isStateless(view, before) && isStateless(view, now);
     }
 
     /**
-     * A stateless pod without its settings, which would be a fifth of the heap. Others stay whole.
+     * Drops the settings of a stateless pod, which would take a fifth of the heap. Other pods stay
+     * whole.
      */
     PodState reduced(PodState pod) {
         return isStateless(ClusterView.EMPTY, pod)
@@ -54,7 +57,7 @@ final class QuietPods {
         return pod == null || (StatelessPods.includes(view, pod) && !known.test(pod));
     }
 
-    /** The new number of pods of its ReplicaSet; -1 without one. */
+    /** Adds to the pod count of a pod's ReplicaSet, and returns the new count; -1 without one. */
     private int count(PodState pod, int change) {
         Optional<PodState.Owner> owner = pod.owner().filter(its -> its.kind().equals("ReplicaSet"));
         if (owner.isEmpty()) {
@@ -68,7 +71,9 @@ final class QuietPods {
         return count;
     }
 
-    /** Whether the leader has only written its labels on a member. */
+    /**
+     * Whether a pod has changed only in the labels that Holdfast's leader writes on database pods.
+     */
     static boolean isOnlyLabelled(@Nullable PodState before, @Nullable PodState now) {
         return before != null
                 && now != null

@@ -11,14 +11,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An informer's store that keeps of each object only what is needed to tell changes and deletions:
- * its name, shared with the view, and its version. What rules read is in the view; for tens of
- * thousands of objects metadata alone would take more than that. Objects given back are recreated
- * and have nothing but the name, the version and, where asked for, the uid. An informer puts and
- * removes under one lock, and reads without.
+ * An informer normally caches every object whole. Holdfast has what its rules read in its own view
+ * of the cluster, and for tens of thousands of objects the metadata alone would take more memory
+ * than that. So this store keeps only what tells changes and deletions: an object's name, shared
+ * with the view, and its version.
+ *
+ * <p>Objects given back are recreated, and have nothing but the name, the version and, where asked
+ * for, the uid. An informer puts and removes under one lock, and reads without.
  */
 public final class ReducedStore implements ItemStore<GenericKubernetesResource> {
-    /** Objects in a page that is held whole. A pod then takes some 37 KB. */
+    /** The number of objects in a page of a list. A page is held whole, at some 37 KB for a pod. */
     public static final long PAGE = 500;
 
     private static final byte[] NO_VERSION = {};
@@ -37,7 +39,10 @@ public final class ReducedStore implements ItemStore<GenericKubernetesResource> 
         return new ReducedStore(false);
     }
 
-    /** A store of names, versions and uids, for who must tell an object from its successor. */
+    /**
+     * A store of names, versions and uids, for a caller that must tell an object from its
+     * successor.
+     */
     public static ReducedStore withUids() {
         return new ReducedStore(true);
     }
@@ -92,7 +97,7 @@ public final class ReducedStore implements ItemStore<GenericKubernetesResource> 
                                         new Stub(names.getKey(), each.getKey(), each.getValue())));
     }
 
-    /** The next version of every object is a new one, whatever it is. */
+    /** Forgets all versions, so that the next list reports every object as changed. */
     void forgetVersions() {
         known.values().forEach(names -> names.replaceAll((_, _) -> NO_VERSION));
     }
@@ -129,9 +134,9 @@ public final class ReducedStore implements ItemStore<GenericKubernetesResource> 
     }
 
     /**
-     * What is given back. An informer holds one for each object at once when a list ends, and asks
-     * most of them for nothing but their key: metadata, five times as large, is made on demand,
-     * again each time.
+     * An object as the store gives it back. When a list ends, an informer holds one for every
+     * object at once, and asks most of them only for their key. So the metadata, five times as
+     * large, is made anew on each call.
      */
     private static final class Stub extends GenericKubernetesResource {
         @Serial private static final long serialVersionUID = 1;

@@ -36,20 +36,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One watched resource. Objects are read where they arrive, so that only what rules read waits for
- * the updater. An informer lists again after a 410 Gone and after lost connections, and then tells
- * of the objects that went meanwhile.
+ * Watches one resource with a fabric8 informer, and passes each change on as a {@link ViewEvent}.
+ * Objects are parsed on arrival, so that only the fields that rules read wait in the queue. The
+ * informer lists again after a 410 Gone and after lost connections, and then reports the objects
+ * that were deleted meanwhile.
  *
- * <p>What arrives, a list and a watch that stands are signs of life. An informer whose watch ended
- * tries again for ever and tells nobody when it is refused: hence {@link #look} and {@link #ask}.
+ * <p>An informer whose watch has ended retries for ever, and tells nobody when it is refused, so
+ * the data could age unnoticed. This class therefore records the last sign of life: an event, a
+ * list, or an established watch. {@link #look} checks the watch, and {@link #ask} finds out why it
+ * is down.
  */
 final class ResourceWatch implements FirstLists.Resource {
     private static final Logger LOG = LoggerFactory.getLogger(ResourceWatch.class);
 
-    /** A list of which nothing came for so long does not keep others from being begun. */
+    /**
+     * A list that has delivered nothing for this long no longer keeps other lists from starting.
+     */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-    /** So long a watch must stand before it counts: some are accepted and ended at once. */
+    /** How long a watch must last before it counts. Some are accepted and ended at once. */
     private static final Duration SETTLED = Duration.ofSeconds(2);
 
     /** A watch that ended is back within this time where nothing is wrong. */
@@ -78,16 +83,20 @@ final class ResourceWatch implements FirstLists.Resource {
     /** Since when {@link #ask} can list the resource while there is no watch. */
     private OptionalLong listable = OptionalLong.empty();
 
-    /** 0 while it waits for its turn. */
+    /** When {@link #start} was called; 0 while the first list waits for its turn. */
     private long started;
 
     private boolean byHand;
+
+    /** Whether this watch replaces another; see {@link #succeed}. */
     private boolean succeeds;
+
     private boolean stands;
     private long standsSince;
 
     /**
-     * @param reader has no side effects, since an informer drops what it has seen before
+     * @param reader parses an object. It must have no side effects, since an informer drops what it
+     *     has seen before
      */
     ResourceWatch(
             KubernetesClient client,
@@ -128,12 +137,12 @@ final class ResourceWatch implements FirstLists.Resource {
         });
     }
 
-    /** Whether it has told all that it has heard. */
+    /** Whether every event that has arrived was passed on. */
     boolean hasToldAll() {
         return handling.get() == 0;
     }
 
-    /** What a listed object says, in place of the object. */
+    /** Replaces a listed object with its parsed event, so that a page holds no whole objects. */
     private static final class Listed extends GenericKubernetesResource {
         @Serial private static final long serialVersionUID = 1;
 
@@ -182,7 +191,10 @@ final class ResourceWatch implements FirstLists.Resource {
         }
     }
 
-    /** Before the start: it does nothing until {@link #watch} or {@link #listAgain}. */
+    /**
+     * Makes {@link #start} send no request. The caller uses {@link #watch} or {@link #listAgain}
+     * instead.
+     */
     ResourceWatch startingByHand() {
         byHand = true;
         return this;
@@ -193,8 +205,8 @@ final class ResourceWatch implements FirstLists.Resource {
     }
 
     /**
-     * In place of a watch: lists once, and tells what has changed. Where that is forbidden, there
-     * is no object.
+     * Lists once and reports what has changed, for a user who may not watch. If the list is
+     * forbidden too, all objects count as gone.
      *
      * @throws KubernetesClientException when the API server fails
      */
@@ -222,7 +234,7 @@ final class ResourceWatch implements FirstLists.Resource {
         listNothing();
     }
 
-    /** Tells that there is nothing more to list. */
+    /** Reports a complete list, without sending a request. */
     void listNothing() {
         new Handler().onList("", false);
     }
@@ -232,18 +244,21 @@ final class ResourceWatch implements FirstLists.Resource {
         return System.nanoTime() - arrived <= PATIENCE.toNanos();
     }
 
-    /** The resourceVersion of an object, as far as it has heard. */
+    /** Returns the last resourceVersion that has arrived for an object. */
     Optional<String> version(ObjectId id) {
         return Optional.ofNullable(store.get(id.namespace() + "/" + id.name()))
                 .map(object -> object.getMetadata().getResourceVersion());
     }
 
-    /** Whether it has told its last list, and hears of changes now. */
+    /** Whether the last list was passed on, and the watch is established. */
     boolean isCurrent() {
         return listed && !relisting && isWatching();
     }
 
-    /** Before the start: until its list comes, the view is as old as the other watch left it. */
+    /**
+     * Makes this watch replace another; call it before the start. Until its list arrives, its data
+     * counts as being as old as the other watch left it.
+     */
     void succeed(ResourceWatch old) {
         succeeds = true;
         heard = old.heard;
@@ -274,7 +289,7 @@ final class ResourceWatch implements FirstLists.Resource {
         }
     }
 
-    /** Ends the watch; what is on its way may still be told. */
+    /** Ends the watch. Events that are on their way may still be passed on. */
     synchronized void stop() {
         stopped = true;
         informer.stop();
@@ -310,18 +325,19 @@ final class ResourceWatch implements FirstLists.Resource {
     }
 
     /**
-     * Whether its first list has failed for a cause that may pass, and began less than this ago.
+     * Whether the first list has failed for a cause that may pass, and began less than {@code
+     * limit} ago.
      */
     boolean isRetrying(Duration limit) {
         return !listed && !stopped && !forbidden && problem != null && !isSilentFor(limit);
     }
 
-    /** Whether it is listed, and has missed nothing for longer than this. */
+    /** Whether the resource is listed, and its last sign of life is no older than {@code limit}. */
     boolean isUpToDate(Duration limit) {
         return listed && !isSilentFor(limit);
     }
 
-    /** Whether an object is there, as far as it has heard. The updater may not know yet. */
+    /** Whether an object exists, by the events so far. The view may not have it yet. */
     boolean has(ObjectId id) {
         return store.get(id.namespace() + "/" + id.name()) != null;
     }
@@ -336,12 +352,15 @@ final class ResourceWatch implements FirstLists.Resource {
         return forbidden;
     }
 
-    /** The updater has put everything of the first list. */
+    /** Records that the receiver of the events has processed the whole first list. */
     void markListed() {
         listed = true;
     }
 
-    /** Why it last failed, null when it works. A text, it may be the API server's own. */
+    /**
+     * Returns why the list or the watch last failed, perhaps in the API server's words; null if it
+     * works.
+     */
     @Nullable String problem() {
         return problem;
     }
@@ -352,10 +371,10 @@ final class ResourceWatch implements FirstLists.Resource {
     }
 
     /**
-     * How it is now.
+     * Returns the health of this watch.
      *
-     * @param answered {@link System#nanoTime} of the API server's last answer: a watch that stands
-     *     says nothing while the API server is silent
+     * @param answered {@link System#nanoTime} of the API server's last answer: an established watch
+     *     proves nothing while the API server is silent
      */
     SourceState state(long answered) {
         return new SourceState(
@@ -366,7 +385,7 @@ final class ResourceWatch implements FirstLists.Resource {
                 Optional.ofNullable(problem));
     }
 
-    /** For example {@code replicas.longhorn.io}. */
+    /** Returns the resource's name, for example {@code replicas.longhorn.io}. */
     String name() {
         return Kinds.name(resource);
     }
@@ -377,12 +396,15 @@ final class ResourceWatch implements FirstLists.Resource {
         return version != null ? Long.parseLong(version) : 0;
     }
 
-    /** With the namespace, for messages. */
+    /** Returns the resource's name with the namespace, for messages. */
     String place() {
         return namespace.isEmpty() ? name() : name() + " of namespace " + namespace;
     }
 
-    /** Looks whether the watch stands; for one thread, at least once a second. */
+    /**
+     * Counts a watch that has lasted as a sign of life. One thread calls it, at least once a
+     * second.
+     */
     void look() {
         long now = System.nanoTime();
         if (!isWatching()) {
@@ -400,10 +422,10 @@ final class ResourceWatch implements FirstLists.Resource {
     }
 
     /**
-     * Finds out why the watch does not come back, if it does not; waits for the API server. What
-     * was never listed says so itself.
+     * Finds out why an ended watch does not come back, by a trial list that blocks. A resource that
+     * was never listed is skipped, because its informer reports the failure itself.
      *
-     * @param lastAttempt the watch starts over if it is not back so long after the API server is.
+     * @param lastAttempt the watch starts over if it is not back this long after the API server is.
      *     Until then it may resume without a list.
      */
     void ask(KubernetesClient impatient, Duration lastAttempt) {

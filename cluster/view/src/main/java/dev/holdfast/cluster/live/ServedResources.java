@@ -18,13 +18,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds out which of some custom resources the API server serves. One list of the API groups
- * answers for all that are not installed. For one thread.
+ * A storage system's CustomResourceDefinitions may be installed or removed while Holdfast runs.
+ * This class polls the API server's discovery, and reports which of the wanted resources it serves,
+ * so that their watches start and end. To save requests, one list of the API groups answers for all
+ * groups that are not installed. For one thread.
  */
 final class ServedResources {
     /**
-     * The groups, and a group that lacks a kind, are asked at each of the first so many looks, and
-     * then once in so many.
+     * The list of groups, and a group that lacks a wanted kind, are requested in each of the first
+     * this many calls of {@link #look}, and then once in this many.
      */
     private static final int LOOKS = 6;
 
@@ -52,7 +54,7 @@ final class ServedResources {
     }
 
     /**
-     * Tells what has changed, and then {@link ViewEvent.Looked}.
+     * Reports the resources that have appeared or disappeared, and then {@link ViewEvent.Looked}.
      *
      * @param failing whether the watch of a resource fails, so that it may be gone
      */
@@ -85,7 +87,10 @@ final class ServedResources {
         return look < LOOKS || look % LOOKS == 0;
     }
 
-    /** Without the list, any may be. The core group is not in it. */
+    /**
+     * Whether a group's version may be served. Without the list of groups any may be, and the core
+     * group is never in that list.
+     */
     private boolean mayBeInstalled(String version) {
         return listed.isEmpty() || version.startsWith("/") || listed.contains(version);
     }

@@ -6,13 +6,15 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How one watched resource, or one storage system's REST server, is.
+ * The health of one source of the view of the cluster: a watched resource, or a storage system's
+ * REST server. It shows which data is out of date, and why.
  *
  * @param resource for example {@code replicas.longhorn.io}; the profile's name for a REST server
  * @param namespace the one watched, empty for all
  * @param listed whether all that there was at the start is in the view
- * @param age since it was last known that nothing is missed: the last list, the last moment in
- *     which the watch stood and the API server answered, or the last round of REST requests
+ * @param age the time since it was last known that nothing is missed: the last list, the last
+ *     moment in which the watch was established and the API server answered, or the last round of
+ *     REST requests
  * @param problem why it last failed, empty when it works
  */
 public record SourceState(

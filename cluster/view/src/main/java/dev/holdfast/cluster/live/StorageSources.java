@@ -15,15 +15,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The watched resources of storage systems, and how far each system can be trusted. The writer's
- * thread alone changes it; {@link #unknown} may be called from any.
+ * Storage systems such as Longhorn list the copies of volumes in custom resources. If a watch of
+ * those fails, a lost copy may still look healthy. This class holds these watches, and judges from
+ * their silence whether each system's data is fresh, stale, or too old to use.
+ *
+ * <p>Only the thread that updates the view changes it; {@link #unknown} may be called from any.
  */
 final class StorageSources {
     private static final Logger LOG = LoggerFactory.getLogger(StorageSources.class);
 
     private final LiveOptions options;
     private final Map<ApiResource, ResourceWatch> sources = new HashMap<>();
+
+    /** The last trust in each storage system, so that only a change is logged. */
     private final Map<String, Trust> said = new HashMap<>();
+
     private volatile Map<ApiResource, Unknown> unknown = Map.of();
     private boolean looked;
 
@@ -34,8 +40,9 @@ final class StorageSources {
     /**
      * A resource that the API server could not say anything about.
      *
-     * @param since {@link System#nanoTime} when that began
-     * @param once whether it was known before: then it is silent, and not unknown at once
+     * @param since {@link System#nanoTime} of the first failed discovery
+     * @param once whether an earlier discovery had an answer. If so, the data ages as after a
+     *     silence, and is not lost at once
      */
     private record Unknown(String cause, long since, boolean once) {}
 
@@ -48,7 +55,9 @@ final class StorageSources {
         Optional.ofNullable(sources.remove(resource)).ifPresent(ResourceWatch::end);
     }
 
-    /** All were looked for; of these it cannot be said whether they are served. */
+    /**
+     * Ends a round of discovery. The map has the resources for which it failed, with the causes.
+     */
     void looked(Map<ApiResource, String> causes) {
         Map<ApiResource, Unknown> now = new HashMap<>();
         causes.forEach((resource, cause) -> {

@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Watches one resource for whoever needs more of its objects than a view has. It keeps none. */
+/**
+ * Watches one resource for a caller that needs more of its objects than the view of the cluster
+ * keeps. Each object is handed over whole, as a tree of maps and lists, and is not cached.
+ */
 public final class TreeWatch implements AutoCloseable {
     /** A page is held whole, and a ConfigMap may have a megabyte. */
     private static final long PAGE = 50;
@@ -37,7 +40,10 @@ public final class TreeWatch implements AutoCloseable {
         this(client, ListRequest.of(resource, namespace), put, gone);
     }
 
-    /** The same for the objects of any list. */
+    /**
+     * Starts to watch the objects of any list request, such as one with a selector, without
+     * waiting.
+     */
     public TreeWatch(
             KubernetesClient client,
             ListRequest list,
@@ -71,7 +77,7 @@ public final class TreeWatch implements AutoCloseable {
         }
     }
 
-    /** Fixes a watch that does not come back. For one thread, each second; it may wait. */
+    /** Restarts a watch that does not come back. One thread calls it each second; it may block. */
     public void look() {
         watch.look();
         watch.ask(impatient, ResourceWatch.LAST_ATTEMPT);
@@ -82,12 +88,12 @@ public final class TreeWatch implements AutoCloseable {
         watch.startOver();
     }
 
-    /** Whether all objects have been told once. */
+    /** Whether the whole first list was handed to the consumer. */
     public boolean isListed() {
         return watch.isListed();
     }
 
-    /** Whether it is listed, and hears of changes now. */
+    /** Whether the resource is listed, and the watch is established. */
     public boolean isWatching() {
         return watch.isCurrent();
     }
@@ -97,7 +103,10 @@ public final class TreeWatch implements AutoCloseable {
         return watch.isForbidden() && watch.problem() != null;
     }
 
-    /** Why what was told may be older than this, as a clause; empty when it is not. */
+    /**
+     * Returns why the caller's data may be older than {@code limit}, as a clause; empty if it is
+     * not.
+     */
     public Optional<String> lag(Duration limit) {
         if (watch.isUpToDate(limit)) {
             return Optional.empty();

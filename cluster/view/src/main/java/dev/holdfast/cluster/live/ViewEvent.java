@@ -9,7 +9,11 @@ import dev.holdfast.policy.document.Problem;
 import java.util.List;
 import java.util.Map;
 
-/** What the writer of the view is told, in the order in which each source saw it. */
+/**
+ * A message in the queue of the {@link ViewUpdater}, the one thread that changes the view of the
+ * cluster. Watches and REST pollers run in other threads, and send these. The events of one source
+ * keep their order.
+ */
 sealed interface ViewEvent {
     /** An object was added or changed. */
     record Put(ResourceWatch source, ObjectId id, ObservedObject fact) implements ViewEvent {}
@@ -21,19 +25,20 @@ sealed interface ViewEvent {
     /** An object is gone. */
     record Gone(ResourceWatch source, ObjectId id) implements ViewEvent {}
 
-    /** All objects that there are have been put. */
+    /** A list is complete: all its objects were sent before this event. */
     record Listed(ResourceWatch source) implements ViewEvent {}
 
     /** The API server serves this resource. */
     record Served(ApiResource resource) implements ViewEvent {}
 
-    /** Its definition was deleted. */
+    /** The API server no longer serves this resource: its CustomResourceDefinition was deleted. */
     record Unserved(ApiResource resource) implements ViewEvent {}
 
     /**
-     * Every resource of the profiles has been looked for.
+     * A round of discovery has ended: every resource of the storage profiles was looked for.
      *
-     * @param unknown those of which it cannot be said whether they are served, with the causes
+     * @param unknown the resources of which it cannot be said whether they are served, with the
+     *     causes
      */
     record Looked(Map<ApiResource, String> unknown) implements ViewEvent {
         public Looked {
@@ -41,17 +46,19 @@ sealed interface ViewEvent {
         }
     }
 
-    /** A storage system's REST server answered; nothing is said where an object is gone. */
+    /** A storage system's REST server answered a poll. An object that is gone has no facts. */
     record Polled(RestSource source, Map<ObjectId, List<StorageFact>> facts, long at)
             implements ViewEvent {}
 
-    /** The same for single volumes; {@code done} runs once the view has them. */
+    /**
+     * A REST server answered about single volumes; {@code done} runs once the view has the answer.
+     */
     record Read(Map<ObjectId, List<StorageFact>> facts, Runnable done) implements ViewEvent {}
 
     /** An object has changed that presets read in a namespace. */
     record Touched(String namespace) implements ViewEvent {}
 
-    /** Work for the writer's thread, after all earlier events. */
+    /** Work for the updater's thread, to run after all earlier events. */
     record Call(Runnable work) implements ViewEvent {}
 
     /** Time has passed. */

@@ -5,19 +5,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Told when there is a new view, first when it is complete. */
+/**
+ * Is told when a {@link LiveView} has a new view (snapshot of the cluster), and what has changed,
+ * so that it need not check everything again. The first call comes when the view is complete.
+ */
 @FunctionalInterface
 public interface ViewListener {
     /** Hears nothing. */
     ViewListener NONE = (_, _, _, _, _) -> {};
 
     /**
-     * Called on the one thread that makes views: it must return soon.
+     * Receives a new view. The one thread that updates the view calls it, so it must return soon.
      *
-     * @param view the newest
-     * @param namespaces of which claims, volumes, policies or the protection changed
-     * @param busy namespaces of which pods or StatefulSets changed
-     * @param reports those that changed, as {@code namespace/name}
+     * @param view the newest view
+     * @param namespaces the namespaces in which claims, volumes, policies or the protection changed
+     * @param busy the namespaces in which pods or StatefulSets changed
+     * @param reports the DataReports that changed, as {@code namespace/name}
      * @param nodes whether nodes changed, which concerns every namespace
      */
     void changed(
@@ -27,6 +30,9 @@ public interface ViewListener {
             Set<String> reports,
             boolean nodes);
 
-    /** Only a {@link CommandView} tells this: a whole Node, or that it is gone. */
+    /**
+     * Receives a whole Node object, or empty if it was deleted. Only a {@link CommandView} passes
+     * the objects.
+     */
     default void node(String name, Optional<Map<?, ?>> object) {}
 }

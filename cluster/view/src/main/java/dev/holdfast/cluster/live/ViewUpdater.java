@@ -34,7 +34,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The one thread that changes the view; it alone touches what is not volatile here. */
+/**
+ * Many watches deliver events at once, while requests need a consistent view (snapshot of the
+ * cluster) without waiting. So all events go into one queue, and this class is the one thread that
+ * takes them out. It applies a batch, updates what depends on it, publishes the new view, and tells
+ * the listener.
+ *
+ * <p>Only this thread touches the fields that are neither volatile nor concurrent.
+ */
 final class ViewUpdater implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(ViewUpdater.class);
     private static final int BATCH = 4096;
@@ -67,7 +74,10 @@ final class ViewUpdater implements Runnable {
     /** The view after the last change that was noted. */
     private ClusterView previous = ClusterView.EMPTY;
 
-    /** Whether the trust in storage systems may have changed. Single objects do not change it. */
+    /**
+     * Whether the trust in storage systems must be judged again. Events of single objects do not
+     * change it.
+     */
     private boolean sourcesSpoke;
 
     private long lookedAt = System.nanoTime();
@@ -117,9 +127,11 @@ final class ViewUpdater implements Runnable {
         }
     }
 
+    /** Notes a change of a pod for the listener and the presets, unless it concerns no database. */
     private void changed(
             Change change, String namespace, @Nullable PodState before, @Nullable PodState now) {
-        // A database that is only needed has no policy that selects its pods.
+        // A database that another namespace needs may have no policy, so its pods can look
+        // stateless.
         if (quiet.isQuiet(previous, before, now) && facts.needing(namespace).isEmpty()) {
             changes.addQuiet();
             return;
@@ -130,7 +142,7 @@ final class ViewUpdater implements Runnable {
         }
     }
 
-    /** As {@link WatchedNamespaces#sawRequiredPod}, from any thread. */
+    /** Has a namespace watched because a pod there requires locality. Any thread may call it. */
     void sawRequiredPod(String namespace) {
         tell(new ViewEvent.Call(() -> namespaces.sawRequiredPod(namespace)));
     }
@@ -164,7 +176,10 @@ final class ViewUpdater implements Runnable {
         queue.add(event);
     }
 
-    /** Waits until the view has all that was told so far, and what this work has put into it. */
+    /**
+     * Runs work in the updater's thread after all earlier events, and waits until the view with its
+     * changes is published.
+     */
     <T> T call(Function<ViewAssembly, T> work) {
         return CompletableFuture.supplyAsync(
                         () -> {
@@ -216,7 +231,9 @@ final class ViewUpdater implements Runnable {
         }
     }
 
-    /** One event that we cannot digest must not end the watch of everything else. */
+    /**
+     * Applies an event and catches its failure, which must not end the watch of everything else.
+     */
     private void applied(ViewEvent event) {
         try {
             apply(event);
@@ -279,7 +296,7 @@ final class ViewUpdater implements Runnable {
         }
     }
 
-    /** Sets an object aside; what it said before stands. */
+    /** Records an object that cannot be read. The view keeps its last readable version. */
     private void refuse(ObjectId id, List<Problem> problems) {
         refused.put(id, problems);
         if (id.type().equals(ObjectReader.POLICY)) {
@@ -325,6 +342,7 @@ final class ViewUpdater implements Runnable {
                 assembly.put(id, fact);
             }
             case ObservedObject.OfOther(var node) -> {
+                // Only a command's watch of nodes sends whole objects here.
                 listener.node(id.name(), Optional.of(node));
                 assembly.put(id, new ObjectReader(storage).read(node).orElseThrow());
             }
@@ -367,6 +385,10 @@ final class ViewUpdater implements Runnable {
         }
     }
 
+    /**
+     * Publishes the view, after updating the trust in its sources and the facts of presets. The
+     * listener is told only once the view is complete.
+     */
     private void publish() {
         if (sourcesSpoke || isTimeToLook()) {
             sourcesSpoke = false;
@@ -402,7 +424,10 @@ final class ViewUpdater implements Runnable {
         }
     }
 
-    /** However many events there are, twice a second is enough. */
+    /**
+     * Whether the health of the watches is due for a check. Twice a second is enough, however many
+     * events there are.
+     */
     private boolean isTimeToLook() {
         return System.nanoTime() - lookedAt >= TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS);
     }

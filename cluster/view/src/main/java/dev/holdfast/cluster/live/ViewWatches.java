@@ -25,8 +25,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Which watches and REST servers a view has, and how they are. The {@link ViewUpdater}'s thread
- * alone touches what is not volatile here.
+ * A view of a running cluster is fed by many sources: cluster-wide watches, watches of single
+ * namespaces, and the resources and REST servers of storage systems. This class creates and stops
+ * them, and tells whether the view is complete and how far each storage system can be believed.
+ * Only the {@link ViewUpdater}'s thread touches the fields that are not volatile.
  */
 final class ViewWatches {
     private static final Logger LOG = LoggerFactory.getLogger(ViewWatches.class);
@@ -40,15 +42,21 @@ final class ViewWatches {
     private final StorageSources copies;
     private final WatchHealth health;
     private final FirstLists lists = new FirstLists();
+
+    /** The watch of Namespaces, whose labels turn protection and locality on. */
     private final ResourceWatch labels;
+
+    /** The watch of CSINodes, which list the drivers of each node. */
     private final ResourceWatch drivers;
+
     private final ResourceWatch csiDrivers;
     private final WatchedNamespaces namespaces;
     private volatile List<ResourceWatch> sources = List.of();
     private volatile List<RestSource> rest = List.of();
 
     /**
-     * Null until the API server serves reports. Without their watch they turn stale by themselves.
+     * The watch of DataReports; null until the API server serves them. If it fails, the reports
+     * turn stale by themselves.
      */
     private @Nullable ResourceWatch reports;
 
@@ -57,7 +65,7 @@ final class ViewWatches {
     private boolean reportsUnknown;
 
     /**
-     * @param refused tests whether an object was set aside
+     * @param refused tests whether the newest version of an object cannot be read
      */
     ViewWatches(
             KubernetesClient client,
@@ -109,7 +117,7 @@ final class ViewWatches {
         return namespaces;
     }
 
-    /** Without the permission to list namespaces, any may. */
+    /** Whether a namespace may exist. Without the permission to list namespaces, any may. */
     boolean mayExist(String namespace) {
         return labels.isListed()
                 ? labels.has(new ObjectId("", Kinds.NAMESPACE.kind(), "", namespace))
@@ -226,14 +234,19 @@ final class ViewWatches {
         rest.forEach(source -> assembly.trust(source.profile(), source.trust()));
     }
 
+    /**
+     * Whether the watch of Namespaces, or the workload watches that all namespaces share, are out
+     * of date.
+     */
     boolean areNamespacesBehind() {
         return options.command().isEmpty()
                 && (!labels.isUpToDate(options.staleAfter()) || namespaces.areAllBehind());
     }
 
     /**
-     * A storage system whose objects cannot be listed does not hold up the rest. Nor do reports,
-     * CSINodes or namespaces that may not be listed.
+     * Returns what the view still waits for; null if it is complete. A storage system whose objects
+     * cannot be listed does not hold up the rest. Nor do reports, CSINodes, CSIDrivers or
+     * namespaces that may not be listed.
      */
     @Nullable String stillMissing() {
         if (!looked) {

@@ -8,8 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * When the API server and the watches were last heard, and so whether the view can be believed. Any
- * thread may ask.
+ * When the API server or a watch falls silent, the view of the cluster looks as before but goes out
+ * of date. This class records when each was last heard, and so tells whether the view can still be
+ * believed. Any thread may ask.
  */
 final class WatchHealth {
     private static final Logger LOG = LoggerFactory.getLogger(WatchHealth.class);
@@ -53,7 +54,7 @@ final class WatchHealth {
         return since(Math.min(answered, oldest.heard()));
     }
 
-    /** Why the view is not to be believed any more; null while it is. */
+    /** Returns why the view is too old to believe; null if it is not. */
     @Nullable String tooOld() {
         if (since(answered).compareTo(lostAfter) > 0) {
             return "the API server does not answer";
@@ -64,7 +65,9 @@ final class WatchHealth {
                 : null;
     }
 
-    /** Whether changes of policies were heard of until a moment ago. */
+    /**
+     * Whether the watch of policies and the API server were both heard within {@code lostAfter}.
+     */
     boolean knowsPolicies(List<ResourceWatch> sources) {
         return sources.stream()
                 .filter(source -> source.resource().equals(Kinds.POLICY))

@@ -21,9 +21,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The namespaces that have a policy, are protected, have locality, or have a database that others
- * need, and the watches of their workloads. A policy waits until those are listed: before, it would
- * take its members for absent. For one thread.
+ * Watching all pods of a large cluster is costly, and most namespaces have no database. This class
+ * watches the pods, claims and StatefulSets of a namespace only while there is a reason: it has a
+ * policy, is protected (gets generated policies), has locality (its pods are placed beside their
+ * volumes), or has a database that others need.
+ *
+ * <p>A policy stays pending until those objects are listed, because it would otherwise take its
+ * database's pods for absent. For one thread.
  */
 final class WatchedNamespaces {
     private final LiveOptions options;
@@ -38,19 +42,23 @@ final class WatchedNamespaces {
 
     private final Set<String> withRequiredPods = new HashSet<>();
 
-    /** Where all namespaces are protected, three watches serve them all. */
+    /** Three watches that serve all namespaces, if every pod is watched; otherwise null. */
     private final @Nullable WorkloadWatches everywhere;
 
+    /** One namespace, with its watches and the reasons for them. */
     private final class Watched {
         final String name;
         final WorkloadWatches watches;
         final Map<ObjectId, DataPlacementPolicy> policies = new TreeMap<>();
         final Set<ObjectId> generated = new HashSet<>();
 
-        /** Whether its policies are in the view, so that they are only as good as its watches. */
-        boolean spoke;
+        /** Whether its policies are in the view, so that answers rely on its watches. */
+        boolean policiesInView;
 
+        /** Whether a database of another namespace may need one here. */
         boolean needed;
+
+        /** Whether locality is on here. */
         boolean local;
 
         Watched(String name, boolean everyPod) {
@@ -88,7 +96,7 @@ final class WatchedNamespaces {
                 options.watchesEveryPod() ? new WorkloadWatches("", true, opener, lists) : null;
     }
 
-    /** Whether what a watch tells counts; that of a namespace may have ended. */
+    /** Whether the events of a watch still count. The watch of a namespace may have been ended. */
     boolean reads(ResourceWatch source) {
         if (source.namespace().isEmpty()) {
             return true;
@@ -104,14 +112,15 @@ final class WatchedNamespaces {
         }
     }
 
-    /** Follows the label for locality. */
+    /** Sets the value of a namespace's locality label, and starts or ends its watches to match. */
     void locality(String namespace, Optional<String> label) {
         labels.compute(namespace, (_, _) -> label.orElse(null));
         followLocality(namespace);
     }
 
     /**
-     * A pod has the label Required, which needs none on its namespace. That is watched from now on.
+     * Watches a namespace from now on, because a pod there has the locality label {@code Required}.
+     * That label works without one on the namespace.
      */
     void sawRequiredPod(String namespace) {
         if (withRequiredPods.add(namespace)) {
@@ -119,7 +128,7 @@ final class WatchedNamespaces {
         }
     }
 
-    /** A namespace is gone. */
+    /** Forgets the locality of a deleted namespace. */
     void forgetLocality(String namespace) {
         withRequiredPods.remove(namespace);
         locality(namespace, Optional.empty());
@@ -144,6 +153,7 @@ final class WatchedNamespaces {
         }
     }
 
+    /** Enters a policy. It is pending until the workloads of its namespace are listed. */
     void put(ObjectId id, DataPlacementPolicy policy) {
         Watched watched =
                 namespaces.computeIfAbsent(
@@ -156,14 +166,14 @@ final class WatchedNamespaces {
         }
         settle(watched);
         if (watched.watches.isListed()) {
-            watched.spoke = true;
+            watched.policiesInView = true;
             assembly.put(id, new ObservedObject.OfPolicy(policy));
         } else {
             assembly.put(new PendingPolicy(id.namespace(), id.name(), Optional.of(policy)));
         }
     }
 
-    /** Sets whether databases of other namespaces may need one of this. */
+    /** Sets whether databases of other namespaces may need one in this namespace. */
     void need(String namespace, boolean needed) {
         Watched watched = namespaces.computeIfAbsent(namespace, name -> new Watched(name, true));
         watched.needed = needed;
@@ -209,18 +219,20 @@ final class WatchedNamespaces {
         return watched != null && !watched.isProtected() && watched.policies.isEmpty();
     }
 
-    /** A policy is gone. */
+    /** Forgets a deleted policy, and ends its namespace's watches if nothing else needs them. */
     void remove(ObjectId id) {
         @Nullable Watched watched = namespaces.get(id.namespace());
         if (watched != null) {
             watched.policies.remove(id);
             watched.generated.remove(id);
-            watched.spoke &= !watched.policies.isEmpty();
+            watched.policiesInView &= !watched.policies.isEmpty();
             settle(watched);
         }
     }
 
-    /** Watches a namespace as it now needs it, or not any more. */
+    /**
+     * Adapts a namespace's watches to the present reasons for them, or ends them if there is none.
+     */
     private void settle(Watched watched) {
         boolean wanted =
                 watched.isProtected()
@@ -249,11 +261,14 @@ final class WatchedNamespaces {
         markHalfRead(watched);
     }
 
-    /** A watch has told all of its first list. */
+    /**
+     * Is told that a watch's first list is complete. With a namespace's last one, its policies
+     * enter the view.
+     */
     void listedFirst(ResourceWatch source) {
         if (everywhere != null) {
             if (everywhere.reads(source) && everywhere.isListed()) {
-                namespaces.values().forEach(this::speak);
+                namespaces.values().forEach(this::publishPolicies);
             }
             return;
         }
@@ -261,13 +276,15 @@ final class WatchedNamespaces {
         if (watched != null) {
             dropUnlisted(source);
             if (watched.watches.isListed()) {
-                speak(watched);
+                publishPolicies(watched);
                 markHalfRead(watched);
             }
         }
     }
 
-    /** Takes out what only the predecessor of a watch told. */
+    /**
+     * Removes the pods or StatefulSets that a replaced watch delivered and that the new one lacks.
+     */
     private void dropUnlisted(ResourceWatch source) {
         ClusterView view = assembly.view();
         String namespace = source.namespace();
@@ -283,9 +300,12 @@ final class WatchedNamespaces {
                 .forEach(assembly::remove);
     }
 
-    /** The last version of a policy that can be read stands, also while a newer one cannot. */
-    private void speak(Watched watched) {
-        watched.spoke = !watched.policies.isEmpty();
+    /**
+     * Puts a namespace's policies into the view. The last readable version of a policy applies,
+     * also while a newer one cannot be read.
+     */
+    private void publishPolicies(Watched watched) {
+        watched.policiesInView = !watched.policies.isEmpty();
         watched.policies.forEach((id, policy) -> {
             assembly.put(id, new ObservedObject.OfPolicy(policy));
             if (refused.test(id)) {
@@ -301,6 +321,10 @@ final class WatchedNamespaces {
         }
     }
 
+    /**
+     * Tells the view whether objects of a namespace may be missing. A protected namespace is marked
+     * then, and preferred locality is suspended.
+     */
     private void markHalfRead(Watched watched) {
         boolean fresh = watched.watches.isUpToDate(options.staleAfter());
         assembly.halfRead(watched.name, watched.isProtected() && !fresh);
@@ -330,7 +354,7 @@ final class WatchedNamespaces {
         return everywhere != null
                 ? everywhere.sources()
                 : namespaces.values().stream()
-                        .filter(each -> each.spoke)
+                        .filter(each -> each.policiesInView)
                         .flatMap(each -> each.watches.sources().stream())
                         .toList();
     }

@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Reads one Secret or ConfigMap for a caller that asks every few seconds. It repeats its last
- * answer while a watch shows no change. Without the permission to watch, each call reads. Safe for
- * use by many threads.
+ * Some Secrets and ConfigMaps are checked every few seconds and hardly ever change. To spare the
+ * API server, this class repeats its last read of one while a watch shows no change. Without the
+ * permission to watch, each call reads. Safe for use by many threads.
  *
  * @param <T> what the caller makes of the object
  */
 public final class WatchedRead<T> implements Supplier<T>, AutoCloseable {
-    /** A watch can die without a sign, so an answer lasts no longer. */
+    /** How long an answer is repeated at most, because a watch can die without a sign. */
     private static final Duration LASTS = Duration.ofMinutes(2);
 
     private final ChangeWatch watch;
@@ -27,9 +27,9 @@ public final class WatchedRead<T> implements Supplier<T>, AutoCloseable {
     private boolean closed;
 
     /**
-     * The client stays the caller's.
+     * Reads nothing yet. The caller remains responsible for closing the client.
      *
-     * @param kind of the core API group
+     * @param kind a kind of the core API group
      * @param read asks the API server. What it throws reaches the caller of {@link #get}
      */
     public WatchedRead(

@@ -8,7 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The watches of claims, StatefulSets and pods, in one namespace or in all. For one thread. */
+/**
+ * The three watches of claims, StatefulSets and pods, in one namespace or in all. The configured
+ * pod selector may start or stop to apply, for example when a namespace becomes protected. This
+ * class then replaces the watches of pods and StatefulSets without letting the view go stale. For
+ * one thread.
+ */
 final class WorkloadWatches {
     private final String namespace;
     private final Opener opener;
@@ -46,7 +51,7 @@ final class WorkloadWatches {
         }
     }
 
-    /** Lists pods and StatefulSets again if they were read in the other way. */
+    /** Sets whether the pod selector is ignored. A change lists pods and StatefulSets again. */
     void readEveryPod(boolean wanted) {
         if (wanted == everyPod) {
             return;
@@ -59,7 +64,7 @@ final class WorkloadWatches {
         }
     }
 
-    /** Whether what this watch tells counts. */
+    /** Whether a watch is one of the current three, so that its events count. */
     boolean reads(ResourceWatch source) {
         return current.containsValue(source);
     }
@@ -73,7 +78,7 @@ final class WorkloadWatches {
         return current.values().stream().anyMatch(ResourceWatch::isListing);
     }
 
-    /** Whether nothing was missed for longer than this. */
+    /** Whether all three are listed, and none has been silent for longer than {@code limit}. */
     boolean isUpToDate(Duration limit) {
         return isListed() && current.values().stream().allMatch(watch -> watch.isUpToDate(limit));
     }
@@ -88,8 +93,9 @@ final class WorkloadWatches {
     }
 
     /**
-     * The old watch goes on while the new one waits, so the view stays fresh. It ends before the
-     * new one lists, so no object goes back to an older version.
+     * Replaces a watch when its turn to list comes. The old watch goes on while the new one waits,
+     * so the view stays fresh. It ends before the new one lists, so no object goes back to an older
+     * version.
      */
     private final class Succession implements FirstLists.Resource {
         private final ResourceWatch next;
