@@ -27,7 +27,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds mistakes in a preset before there is a cluster to use it on. */
+/**
+ * A mistake in an administrator's preset, such as a misspelled name, would otherwise show only when
+ * a database matches it, or never. This class finds such mistakes when the file is loaded, without
+ * a cluster. It checks the names in the expressions, and tries each role with example values.
+ */
 public final class PresetCheck {
     private final Preset preset;
     private final Set<String> names = new HashSet<>(DatabaseSettings.OWN);
@@ -39,7 +43,7 @@ public final class PresetCheck {
     /**
      * Ends without an exception when the preset has no mistake.
      *
-     * @throws IllegalArgumentException or {@link InvalidPresetException} with the first one
+     * @throws IllegalArgumentException or {@code InvalidPresetException} with the first mistake
      */
     public static void of(Preset preset) {
         new PresetCheck(preset).all();
@@ -149,7 +153,10 @@ public final class PresetCheck {
         }
     }
 
-    /** With 3 members, and 1 for whatever is read. Labels are texts, as in a cluster. */
+    /**
+     * Checks that a role makes a valid policy with 3 members, and 1 for whatever is read. Labels
+     * are texts, as in a cluster.
+     */
     private void makesPolicy(Map<String, Object> role) {
         ExpressionNames example =
                 name -> {
@@ -173,7 +180,10 @@ public final class PresetCheck {
         }
     }
 
-    /** An expression with an unknown name stays a text, of which the decoder can say little. */
+    /**
+     * Checks the names in fields that should be numbers, for a better message. An expression with
+     * an unknown name stays a text, of which the decoder can say little.
+     */
     private void knownInNumbers(@Nullable Object fields) {
         if (fields instanceof Map<?, ?> map) {
             map.values().forEach(this::knownInNumbers);

@@ -24,7 +24,11 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
-/** The presets: those that are built in, and those of an administrator's files. */
+/**
+ * Loads the presets. A preset is a YAML file that describes the databases of one operator or chart,
+ * so that Holdfast can judge them without a written policy. Some are built in, and an administrator
+ * can add or replace presets with files.
+ */
 public final class Presets {
 
     private static final RecordDocument<Preset> DOCUMENT =
@@ -43,7 +47,7 @@ public final class Presets {
 
     private Presets() {}
 
-    /** Read once, when they are first needed. */
+    /** Holds the built-in presets, which are read once, when they are first needed. */
     private static final class Loaded {
         static final List<Preset> ALL = BuiltIn.NAMES.stream().map(Presets::builtIn).toList();
     }
@@ -66,7 +70,8 @@ public final class Presets {
     }
 
     /**
-     * An administrator's presets, then the built-in ones; one with a built-in name takes its place.
+     * An administrator's presets, then the built-in ones; a file's preset replaces the built-in one
+     * of the same name.
      *
      * @param files one preset each
      * @throws InvalidPresetException when a file cannot be read as a preset
@@ -104,7 +109,10 @@ public final class Presets {
         return fields;
     }
 
-    /** A label without a value would be left out of a selector, which then selects more pods. */
+    /**
+     * Refuses empty values and endless nesting. A label without a value would be left out of a
+     * selector, which then selects more pods.
+     */
     private static void checkValues(Object name, @Nullable Object value, int depth) {
         if (value == null) {
             throw new InvalidPresetException(name + " has an empty value");

@@ -11,9 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What presets say that more pods would be, whichever policy judges the database. */
+/**
+ * Advice such as "add a replica" helps only if the new pod gets a copy of the data. In some
+ * databases a new pod joins by itself, and in others it never becomes a copy. This class records
+ * what presets, the descriptions of operators' and charts' databases, say about that. It also
+ * covers databases that a written policy judges.
+ */
 public final class DatabaseGrowth {
-    /** By {@code namespace/name} of a StatefulSet. */
+    /** Whether new pods join as copies, by {@code namespace/name} of their StatefulSet. */
     private final Map<String, Boolean> joins = new HashMap<>();
 
     private final Set<String> unreplicated = new HashSet<>();

@@ -31,14 +31,18 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A cluster in which all that keeps data has a policy: its own, or one that was made for it.
+ * Many databases have no written policy, but Holdfast can only judge pods by a policy. This record
+ * is a cluster in which each workload with data has one: its own, or one that {@link Discovery}
+ * made from a preset (the description of an operator's or a chart's databases), an annotation or
+ * the general rules. It also tells what each policy rests on, so that answers can name their
+ * evidence.
  *
- * @param view with these policies, and with the {@link DatabaseFacts} of presets
- * @param written with the policies as people wrote them, and no others
- * @param known the databases whose policies were made, by the keys of these
+ * @param view the cluster with all these policies, and with the {@link DatabaseFacts} of presets
+ * @param written the cluster with the policies as people wrote them, and no others
+ * @param known the databases whose policies were made, by the keys of their policies
  * @param unknown sets of pods, and single pods, with data that neither a policy, an annotation nor
  *     a preset knows, {@code namespace/name}, sorted
- * @param unjudged those of them that not even the general rules judge
+ * @param unjudged the entries of {@code unknown} that not even the general rules judge
  * @param recognised the databases that a preset knows, with or without a policy
  * @param askable the keys of the policies whose databases a reporter can ask
  */
@@ -60,7 +64,7 @@ public record Databases(
         ANNOTATION,
         /** The general rules for any workload with data. */
         GENERAL,
-        /** The same, where a report says all that the general rules do not know. */
+        /** The general rules, where a database's report says all that they do not know. */
         REPORT
     }
 
@@ -83,7 +87,7 @@ public record Databases(
             return roles.getOrDefault(role, PresetBasis.NONE);
         }
 
-        /** What all of it rests on. */
+        /** What all roles of the policy rest on. */
         public PresetBasis basis() {
             return PresetBasis.of(roles.values());
         }
@@ -98,7 +102,7 @@ public record Databases(
             return origin == Origin.GENERAL && !isSinglePod();
         }
 
-        /** How good that is. */
+        /** How strong the evidence for a role is, without reports and needed databases. */
         public Evidence evidence(String role) {
             if (origin == Origin.GENERAL) {
                 return Evidence.NONE;
@@ -115,13 +119,17 @@ public record Databases(
     /**
      * Finds all that keeps data, and makes a policy for what has none.
      *
-     * @param resources say more about the databases than their pods do
+     * @param resources operators' resources and ConfigMaps, which say more about the databases than
+     *     their pods do
      */
     public static Databases of(ClusterView view, List<Preset> presets, PresetResources resources) {
         return of(view, presets, resources, PresetMode.ALL);
     }
 
-    /** The same, as far as {@code judging} says. */
+    /**
+     * Finds all that keeps data. {@code judging} says whether policies are made, and which evidence
+     * a yes needs.
+     */
     public static Databases of(
             ClusterView view, List<Preset> presets, PresetResources resources, PresetMode judging) {
         return new Discovery(
@@ -132,7 +140,10 @@ public record Databases(
                 .with(presets);
     }
 
-    /** The same databases after changes that make no other policies. */
+    /**
+     * Returns these databases with a changed view. No policies are made anew, so the changes must
+     * not call for others.
+     */
     public Databases with(List<Change> changes) {
         ClusterView changed = view.applyAll(changes);
         return new Databases(
@@ -166,14 +177,17 @@ public record Databases(
         return Optional.empty();
     }
 
-    /** Whether the pod is of a set in {@link #unknown}, and not even the general rules judge it. */
+    /**
+     * Whether the pod is of a workload in {@link #unknown}, and not even the general rules judge
+     * it.
+     */
     public boolean mayBeMember(PodState pod) {
         return PolicyMembers.counts(pod)
                 && Collections.binarySearch(unknown, Workload.ownerKey(pod)) >= 0
                 && view.policiesOf(pod).isEmpty();
     }
 
-    /** All that the database of a policy needs, also through others. */
+    /** Returns the databases that a policy's database needs, directly or through others. */
     public List<DatabaseNeed> needs(String policy) {
         return DatabaseNeed.allOf(view, policy);
     }
@@ -182,7 +196,7 @@ public record Databases(
         return view.factsOf(policy).needs().notFound().containsKey(policy);
     }
 
-    /** What the answer for a role rests on, with all that its database needs. */
+    /** Returns the weakest evidence among a role and the databases that its database needs. */
     public Evidence evidence(String policy, String role) {
         Evidence evidence = own(policy, role);
         if (lacksNeeded(policy)) {
@@ -203,7 +217,7 @@ public record Databases(
         return evidence;
     }
 
-    /** The weakest of all roles of a database. */
+    /** Returns the weakest evidence among all roles of a database. */
     public Evidence evidence(PolicyMembers policy) {
         return policy.roles().stream()
                 .map(role -> evidence(policy.policy().key(), role.role().name()))
@@ -211,7 +225,7 @@ public record Databases(
                 .orElse(Evidence.DECLARED);
     }
 
-    /** The weakest of the roles that a pod has; none without a role. */
+    /** Returns the weakest evidence among a pod's roles; {@link Evidence#NONE} without a role. */
     public Evidence evidence(PodState pod) {
         return view.policiesOf(pod).stream()
                 .flatMap(policy ->
@@ -245,7 +259,10 @@ public record Databases(
                                                                 .stream()))));
     }
 
-    /** The same for all roles of some policies. */
+    /**
+     * Returns the reports about all roles of some policies, and about the databases that these
+     * need.
+     */
     public List<ReportUse> reports(Collection<String> policies) {
         return ReportUse.merged(
                 policies.stream()
@@ -254,11 +271,12 @@ public record Databases(
     }
 
     /**
-     * What an answer takes for granted without a report, and how to get one. It is said once.
+     * Returns a note on what an answer takes for granted without a report, and how to get one. An
+     * answer has the note once, for all its policies.
      *
-     * @param policies those that the answer is about
-     * @param yes tests whether it has a yes for one of them
-     * @param command the one that has {@code --ask}
+     * @param policies the policies that the answer is about
+     * @param yes tests whether the answer is yes for a policy
+     * @param command the command whose {@code --ask} the note suggests
      */
     public Optional<String> unasked(
             Collection<String> policies, Predicate<String> yes, String command) {
@@ -283,6 +301,7 @@ public record Databases(
                         role.all().size() > 1 && !reported.isReported(policy, role.role().name()));
     }
 
+    /** Returns the evidence for a role alone, without the databases that it needs. */
     private Evidence own(String policy, String role) {
         if (reported.isReported(policy, role)) {
             return Evidence.REPORTED;
@@ -312,7 +331,10 @@ public record Databases(
         return kept(policy).filter(kept -> kept.assumedRoles().contains(role)).isPresent();
     }
 
-    /** What is said of a policy that the leader keeps; empty for others. */
+    /**
+     * Returns the sentences that answers have about a generated policy that the leader stores;
+     * empty for other policies.
+     */
     public Optional<String> generated(String policy) {
         boolean assumes = roles(policy).anyMatch(role -> own(policy, role) == Evidence.ASSUMED);
         return kept(policy)
@@ -387,7 +409,10 @@ public record Databases(
         return notes;
     }
 
-    /** What is said of a pod whose policy was made; empty where a person's covers it, or none. */
+    /**
+     * Returns the sentences that tell how a pod without a stored policy is judged; empty where a
+     * stored policy covers the pod, or nothing judges it.
+     */
     public Optional<String> assumed(PodState pod) {
         return view.policiesOf(pod).stream()
                 .filter(policy -> known.containsKey(policy.policy().key()))

@@ -43,8 +43,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes {@link Databases}. A person's policy comes first, then an annotation, then a preset, then
- * the general rules.
+ * A cluster has databases with policies, databases that Holdfast recognises, and workloads of which
+ * it knows nothing. This class gives each workload with data a policy, and returns the result as
+ * {@link Databases}. A person's policy comes first, then the annotation {@code holdfast.dev/data},
+ * then a preset (the description of an operator's or a chart's databases), then the general rules.
+ *
+ * <p>The policies exist only in a {@link JudgedView}. An instance is for one call of {@link #with}.
  */
 final class Discovery {
     private final ClusterView given;
@@ -75,11 +79,14 @@ final class Discovery {
     /** The keys of the pods of which a preset says that they keep data, with a volume or not. */
     private final Set<String> stores = new HashSet<>();
 
-    /** Why a preset does not judge a pod that it knows, by its key. It counts where none does. */
+    /**
+     * Why a preset does not judge a pod that it knows, by the pod's key. It is used only if the pod
+     * falls to the general rules.
+     */
     private final Map<String, String> unfit = new HashMap<>();
 
     /**
-     * @param elsewhere what a namespace has that the view leaves out
+     * @param elsewhere gives the databases of a namespace that the view leaves out
      */
     Discovery(
             ClusterView view,
@@ -95,6 +102,7 @@ final class Discovery {
     }
 
     Databases with(List<Preset> presets) {
+        // Presets recognise a database by its pods, so stopped databases get stand-ins.
         StoppedPods.of(judged.view(), presets, resources)
                 .forEach(pod -> judged.apply(new Change.PodPut(pod)));
         List<PodState> pods = judged.view().allPods();
@@ -111,23 +119,27 @@ final class Discovery {
         List<RecognisedDatabase> databases =
                 Recognition.of(judged.view(), possible, presets, resources);
         databases.forEach(this::noteData);
-        List<PodState> open = pods.stream().filter(this::keepsData).filter(this::isOpen).toList();
+        // Presets make their policies first. The general rules take the pods that are left.
+        List<PodState> open =
+                pods.stream().filter(this::keepsData).filter(this::hasNoPolicy).toList();
         databases.forEach(this::addFormerClaims);
         databases.forEach(database -> byPreset(database, annotations));
         for (Workload workload :
                 MemberDeployments.joined(
-                        Workload.of(open.stream().filter(this::isOpen).toList()), annotations)) {
+                        Workload.of(open.stream().filter(this::hasNoPolicy).toList()),
+                        annotations)) {
             List<Workload> parts = workload.split(judged.view(), annotations);
             parts.forEach(part -> byGeneralRules(part, annotations, parts.size() > 1));
         }
         foreignStorage.forEach(this::noteKeepers);
-        // They stood for missing pods.
-        List<Change> restoring =
+        // The stand-ins for missing pods must not be in the view that answers questions.
+        List<Change> removalOfStandIns =
                 Stream.concat(pods.stream(), judged.standIns().stream())
                         .filter(pod -> !hasLived(pod))
                         .map(this::restored)
                         .toList();
-        ReportedRoles reported = new ReportedRoles(judged.with(restoring));
+        // This must come before requireEvidence, whose doubts would hide which roles are reported.
+        ReportedRoles reported = new ReportedRoles(judged.with(removalOfStandIns));
         known.replaceAll(reported::told);
         addFacts(databases);
         Set<String> askable =
@@ -136,7 +148,7 @@ final class Discovery {
                         .flatMap(database -> database.policies(judged.view()).stream())
                         .collect(Collectors.toSet());
         requireEvidence(databases(databases, askable, reported));
-        restoring.forEach(judged::apply);
+        removalOfStandIns.forEach(judged::apply);
         return databases(databases, askable, reported);
     }
 
@@ -168,7 +180,10 @@ final class Discovery {
                                         judging.consent()))));
     }
 
-    /** What others may need of a namespace, once its databases have their policies. */
+    /**
+     * Returns the databases of a namespace that other databases may need. Call it once they have
+     * their policies.
+     */
     OfferedDatabases offer(String namespace) {
         return offers.computeIfAbsent(
                 namespace,
@@ -188,6 +203,10 @@ final class Discovery {
                                                         .toList())));
     }
 
+    /**
+     * Records a storage system in the cluster, such as Ceph, if some of its roles hold other pods'
+     * volumes.
+     */
     private void addKeeper(
             RecognisedDatabase storage,
             String policy,
@@ -224,6 +243,9 @@ final class Discovery {
                 new OperatorRules(judged.view(), resources, recognised));
     }
 
+    /**
+     * Whether the cluster really has this pod, and it has not finished. Otherwise it is a stand-in.
+     */
     private boolean hasLived(PodState pod) {
         return original(pod).filter(its -> !its.finished()).isPresent();
     }
@@ -238,6 +260,10 @@ final class Discovery {
         return Optional.ofNullable(given.pod(pod.namespace(), pod.name()));
     }
 
+    /**
+     * Records which pods of a recognised database keep data, where no annotation or report has
+     * decided.
+     */
     private void noteData(RecognisedDatabase database) {
         // Beside members with disks, a pod without one is a router or an exporter.
         boolean inMemory = database.pods().stream().noneMatch(Workload::hasDisk);
@@ -259,11 +285,15 @@ final class Discovery {
                 keepsData.get(pod.key()), () -> Workload.mayKeepData(judged.view(), pod));
     }
 
-    private boolean isOpen(PodState pod) {
+    private boolean hasNoPolicy(PodState pod) {
         return judged.policiesOf(pod).isEmpty();
     }
 
-    /** The leader may be away, or may have no permission to read the operator's resource. */
+    /**
+     * Updates a stored generated policy's list of the claims that removed members left. The list
+     * may be stale: the leader may be away, or may have no permission to read the operator's
+     * resource.
+     */
     private void addFormerClaims(RecognisedDatabase database) {
         for (PolicyMembers members : judged.policiesOf(database.pods().getFirst())) {
             DataPlacementPolicy policy = members.policy();
@@ -276,6 +306,10 @@ final class Discovery {
         }
     }
 
+    /**
+     * Makes a preset's policy for a database whose pods have no policy and no annotation. For any
+     * other database it only records which roles have one copy, and which hold volumes.
+     */
     private void byPreset(RecognisedDatabase database, DataAnnotations annotations) {
         Preset preset = database.preset();
         if (preset.roles().isEmpty()) {
@@ -285,7 +319,7 @@ final class Discovery {
         boolean open =
                 judging.generates()
                         && database.pods().stream()
-                                .allMatch(pod -> isOpen(pod) && !annotations.has(pod));
+                                .allMatch(pod -> hasNoPolicy(pod) && !annotations.has(pod));
         unfit(
                 database,
                 open
@@ -323,7 +357,10 @@ final class Discovery {
                 .anyMatch(role -> role.role().replication().factor() == 1);
     }
 
-    /** Its volumes need all policies that judge it. While a daemon has none, they stay unknown. */
+    /**
+     * Records a storage system that other policies than its preset's judge. Its volumes need all
+     * these policies. While one of its daemons has none, the volumes stay unknown.
+     */
     private void noteKeepers(RecognisedDatabase storage, List<InClusterStorage.Role> its) {
         if (storage.pods().stream().filter(this::keepsData).allMatch(this::hasRole)) {
             storage.policies(judged.view()).forEach(key -> addKeeper(storage, key, Set.of(), its));
@@ -342,7 +379,7 @@ final class Discovery {
         database.pods().forEach(pod -> unfit.put(pod.key(), text));
     }
 
-    /** Gives the key of its policy. */
+    /** Adds a database's new policy to the view, and returns the policy's key. */
     private String enter(Known database, List<String> formerClaims, GeneratedRules rules) {
         DataPlacementPolicy policy =
                 PolicyTree.decoded(database.document()).withFormerClaims(formerClaims).with(rules);
@@ -373,7 +410,10 @@ final class Discovery {
                                 .addAll(policy));
     }
 
-    /** A person's policy is doubted, too, where its database needs one with weaker evidence. */
+    /**
+     * Turns the yes of each role into unknown if its evidence is weaker than required. That also
+     * hits a person's policy, where its database needs one with weaker evidence.
+     */
     private void requireEvidence(Databases all) {
         if (judging.required() == Evidence.NONE) {
             return;
@@ -386,8 +426,9 @@ final class Discovery {
                         String role = members.role().name();
                         Evidence evidence = all.evidence(key, role);
                         if (evidence.compareTo(judging.required()) < 0) {
-                            // The doubt brings back groups that a report has replaced. Their no
-                            // must not count.
+                            // A doubt makes the declared groups count again, although a report has
+                            // replaced them. A no from these groups must not count, so both results
+                            // become unknown.
                             Uncertainty.As as =
                                     all.reported().isReported(key, role)
                                             ? Uncertainty.As.Guess

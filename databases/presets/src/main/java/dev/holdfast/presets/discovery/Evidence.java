@@ -2,11 +2,18 @@ package dev.holdfast.presets.discovery;
 
 import java.util.Locale;
 
-/** What an answer rests on, the weakest first. */
+/**
+ * A yes that rests on a database's own report is worth more than one that rests on its software's
+ * usual settings. So each answer names its evidence, and a user can require a minimum. The weakest
+ * comes first.
+ */
 public enum Evidence {
     /** The general rules for any workload with data. */
     NONE,
-    /** A preset, with something that is usual for the software and that nothing tells. */
+    /**
+     * A preset that assumes a usual value of the software, because nothing in the cluster tells the
+     * real one.
+     */
     ASSUMED,
     /** A policy, an annotation, or the settings of the database. */
     DECLARED,
@@ -23,7 +30,7 @@ public enum Evidence {
         return "Evidence: " + this + ".";
     }
 
-    /** As answers have it. */
+    /** Returns the name in lower case, as answers print it. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

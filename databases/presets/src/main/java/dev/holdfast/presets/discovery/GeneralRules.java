@@ -16,7 +16,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The policy of a workload that no preset knows, or whose annotation says what it needs. */
+/**
+ * A workload may keep data although no preset, the description of an operator's or a chart's
+ * databases, recognises it. Holdfast then cannot know how many of its pods it needs. This class
+ * makes a policy that assumes the best case, one pod is enough, and marks it as uncertain, so that
+ * replicas get no yes.
+ *
+ * <p>Two cases need no such assumption: a single pod with a disk, and a workload whose annotation
+ * {@code holdfast.dev/data} says {@code majority} or {@code one-copy}.
+ */
 public final class GeneralRules {
     static final String SINGLE_POD = "Single-pod application";
 
@@ -40,7 +48,7 @@ public final class GeneralRules {
     }
 
     /**
-     * Its policy.
+     * Makes the workload's policy.
      *
      * @param unfit why a preset that knows its pods made no policy for them
      * @param store whether a preset says that its software keeps data
@@ -65,7 +73,7 @@ public final class GeneralRules {
                             .formatted(WellKnown.DATA, found, VALUES));
         }
         if (hasReportedReplicas()) {
-            // The report has the noes. Its groups need not be those of the workload.
+            // A no must come from the report, whose replica groups need not match the workload.
             return unknown(Uncertainty.As.Guess, "no fresh report says what all its members need");
         }
         // As a Deployment, the same software is often a cache.
@@ -123,7 +131,10 @@ public final class GeneralRules {
                                         : "one member is enough"));
     }
 
-    /** At best each member has all data, and may start elsewhere. Replicas need no restart. */
+    /**
+     * Makes an uncertain policy for the best case: each member has all data, and may start
+     * elsewhere. Where a report shows replicas, the goals must hold without such a restart.
+     */
     private Known unknown(Uncertainty.As as, String because) {
         Map<String, Object> role = role(true, !hasReportedReplicas());
         role.put("uncertain", fields("as", as.name(), "because", because));

@@ -18,11 +18,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What keeps a generated policy from being enforced. What is usual for the software does not. */
+/**
+ * An enforced policy refuses evictions and keeps pods pending, so a wrong one does harm. A
+ * generated policy therefore only warns where it rests on a guess, such as a size that was counted
+ * from the pods of the moment. This class finds such guesses. A value that is usual for the
+ * software, such as Cassandra's 3 copies, is not one.
+ */
 public final class Guesses {
     private Guesses() {}
 
-    /** A clause for people; empty unless something keeps all roles from being enforced. */
+    /**
+     * Why no role of a policy may be enforced, as a clause for people: its size is a guess, or it
+     * has an error. Empty if neither is so.
+     */
     public static Optional<String> ofAllRoles(
             List<PolicyFinding> findings, List<PodState> members, WantedPods wanted) {
         return isSized(members, wanted)
@@ -54,8 +62,9 @@ public final class Guesses {
     }
 
     /**
-     * The guard would refuse each drain and each rolling update of such a member, for ever. Whoever
-     * gave it no disk may want a cache.
+     * Returns the roles that can spare no member, and have a member without a lasting disk. If
+     * enforced, such a role would refuse each drain and each rolling update of that member, for
+     * ever. Whoever gave it no disk may want a cache.
      */
     public static List<Role> withoutDisk(
             DataPlacementPolicy policy, List<PodState> members, WantedPods wanted) {
@@ -83,7 +92,10 @@ public final class Guesses {
                 && !role.volume().isAlwaysAvailable();
     }
 
-    /** Of several Deployments each may be one member, and nothing says how many there will be. */
+    /**
+     * Whether the specs of the members' owners tell the size of the database. Several Deployments
+     * do not: each may be one member, and nothing says how many there will be.
+     */
     public static boolean isSized(List<PodState> members, WantedPods wanted) {
         List<Optional<WantedPods.Owner>> owners =
                 members.stream().map(wanted::ownerOf).distinct().toList();
@@ -91,7 +103,10 @@ public final class Guesses {
                 && (owners.size() == 1 || members.stream().noneMatch(Workload::isOfDeployment));
     }
 
-    /** An overlap is none: the leader's policy gives way. */
+    /**
+     * Returns the first error among the findings. An overlap with another policy does not count,
+     * because the generated policy gives way.
+     */
     private static Optional<String> error(List<PolicyFinding> findings) {
         return findings.stream()
                 .filter(finding -> finding.severity() == Severity.Refused)

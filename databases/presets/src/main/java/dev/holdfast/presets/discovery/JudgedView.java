@@ -22,10 +22,16 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The view that is being made for the questions. Nothing of it is ever written to a cluster. */
+/**
+ * To judge a database without a policy, Holdfast needs things that the cluster does not have: a
+ * generated policy, stand-ins for missing pods, and sometimes a label that tells the pods apart.
+ * This class holds the view to which {@link Discovery} adds them, step by step. Nothing of it is
+ * ever written to a cluster.
+ */
 public final class JudgedView {
     /**
-     * Begins the key of a label that pods have here only, where their own do not tell them apart.
+     * The prefix of the labels that pods have only in this view, where their own labels do not tell
+     * them apart.
      */
     public static final String MARK = "chosen.holdfast.dev/";
 
@@ -45,7 +51,7 @@ public final class JudgedView {
         view = view.apply(change);
     }
 
-    /** What it would be after some changes. */
+    /** Returns the view as it would be after some changes, without making them. */
     ClusterView with(List<Change> changes) {
         return view.applyAll(changes);
     }
@@ -61,17 +67,20 @@ public final class JudgedView {
         return standIns.containsKey(pod.key());
     }
 
-    /** They must go before a question is answered. */
+    /**
+     * Returns the pods that stand in for missing ones. They must be removed before a question is
+     * answered.
+     */
     Collection<PodState> standIns() {
         return standIns.values();
     }
 
-    /** Changes a pod as it is by now. */
+    /** Changes the current version of a pod, so that the labels added before are kept. */
     private void change(PodState pod, Consumer<PodState.Fields> change) {
         apply(new Change.PodPut(now(pod).with(change)));
     }
 
-    /** Gives a pod a label that it has here only. */
+    /** Gives a pod a label that it has only in this view. */
     void mark(PodState pod, String name, String value) {
         change(pod, labelling(MARK + name, value));
     }
@@ -87,23 +96,23 @@ public final class JudgedView {
         return Objects.requireNonNull(view.pod(pod.namespace(), pod.name()));
     }
 
-    /** The policies of a pod as it is by now. */
+    /** Returns the policies that select a pod, with the labels that it has in this view. */
     List<PolicyMembers> policiesOf(PodState pod) {
         return view.policiesOf(now(pod));
     }
 
-    /** This name for a policy, or another if it is taken. */
+    /** Returns the wanted name for a policy, with a number appended if it is taken. */
     String freeName(String namespace, String wanted) {
         return RecognisedDatabase.freeName(wanted, name -> view.policy(namespace, name) != null);
     }
 
-    /** Lets some roles of a policy give no yes. */
+    /** Marks some roles of a policy as uncertain, so that they give no yes. */
     void doubt(String key, Predicate<Role> roles, Uncertainty doubt) {
         DataPlacementPolicy policy = view.policy(key).orElseThrow().policy();
         apply(new Change.PolicyPut(policy.doubted(roles, doubt)));
     }
 
-    /** The members that a policy would have. */
+    /** Tries a policy out, to see which members it would have. This view does not change. */
     Probe probe(DataPlacementPolicy policy) {
         ClusterView probed = view.apply(new Change.PolicyPut(policy));
         return new Probe(
@@ -114,9 +123,10 @@ public final class JudgedView {
     record Probe(ClusterView view, PolicyMembers policy) {}
 
     /**
-     * A selector that selects these pods and no others that could be members.
+     * Returns a selector for these pods and no others that could be members. If their own labels
+     * cannot do that, the pods get a label in this view.
      *
-     * @param selector selects at least them
+     * @param selector the selector to narrow; it selects at least these pods
      * @param pods of one namespace; at least one
      */
     Map<String, Object> selector(Map<String, Object> selector, List<PodState> pods) {
@@ -138,7 +148,7 @@ public final class JudgedView {
         return PolicyTree.decodedSelector(selector).equals(LabelSelector.EVERYTHING);
     }
 
-    /** The same where only some pods matter. */
+    /** Narrows a selector so that, among {@code all}, it selects only {@code pods}. */
     Map<String, Object> among(
             Map<String, Object> selector, List<PodState> pods, Collection<PodState> all) {
         LabelSelector wide = PolicyTree.decodedSelector(selector);
@@ -156,13 +166,16 @@ public final class JudgedView {
                         .orElseGet(() -> marked(selector, pods));
     }
 
+    /**
+     * Gives the pods a new label in this view, and returns the selector with that label required.
+     */
     private Map<String, Object> marked(Map<String, Object> selector, List<PodState> pods) {
         String key = MARK + "set-" + ++marks;
         Consumer<PodState.Fields> mark = labelling(key, "true");
         Set<String> names = pods.stream().map(PodState::name).collect(Collectors.toSet());
         List<PodState> rest = view.pods(pods.getFirst().namespace());
         rest.removeIf(pod -> names.contains(pod.name()));
-        // The missing pods of a StatefulSet are as all that it has.
+        // If all pods of a StatefulSet get the label, its missing pods get it by the template.
         pods.stream()
                 .flatMap(pod -> Workload.statefulSet(view, pod).stream())
                 .distinct()

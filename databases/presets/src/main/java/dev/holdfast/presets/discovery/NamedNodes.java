@@ -9,16 +9,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds the pods with claims whose Deployment has a {@code nodeName} in its template. A pod alone
- * does not tell whether a scheduler has chosen its node.
+ * A Deployment with a {@code nodeName} in its template can never move its pod to another node. The
+ * pod alone does not show that, because a scheduler sets the same field. This class looks at the
+ * Deployments of pods with claims, and ties such pods to their node.
  */
 public final class NamedNodes {
-    /** Where that field stands in a Deployment. */
+    /** Where {@code nodeName} stands in a Deployment. */
     public static final ValuePath PATH = ValuePath.of("spec.template.spec.nodeName");
 
     private NamedNodes() {}
 
-    /** Returns the view in which such pods may run only on that node. */
+    /**
+     * Returns the view in which each such pod may run only on the node that its Deployment names.
+     */
     static ClusterView added(ClusterView view, PresetResources resources) {
         List<Change> changes = new ArrayList<>();
         view.forEachPod(pod -> {

@@ -19,18 +19,20 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * What a watch finds in one namespace, in the same way as commands do for all. Its cost does not
- * grow with the other namespaces.
+ * What presets say about the databases of one namespace: which members are unhealthy, and which
+ * other databases they need. A command finds this for the whole cluster at once, but the service
+ * must keep it current as its watches report changes. So it runs the same {@link Discovery} on one
+ * namespace, at a cost that does not grow with the others.
  *
- * @param offer what the databases of other namespaces may need
- * @param lookedAt the other namespaces in which its databases may need one
+ * @param offer the databases of this namespace that the databases of other namespaces may need
+ * @param lookedAt the other namespaces that were searched for a needed database
  */
 public record NamespaceFacts(DatabaseFacts facts, OfferedDatabases offer, Set<String> lookedAt) {
 
     /**
      * Judges one namespace of a view.
      *
-     * @param others what another namespace offers
+     * @param others gives the databases of another namespace
      * @param offered whether the databases of another namespace look at this one
      */
     public static NamespaceFacts of(
@@ -83,6 +85,10 @@ public record NamespaceFacts(DatabaseFacts facts, OfferedDatabases offer, Set<St
                 lookedAt);
     }
 
+    /**
+     * Returns a generated policy with the labels that discovery gave its pods, which the service's
+     * own view lacks.
+     */
     private static AssumedPolicy assumed(ClusterView judged, String key) {
         DataPlacementPolicy policy = judged.policy(key).orElseThrow().policy();
         LabelSelector selector = policy.spec().selector();
@@ -104,7 +110,10 @@ public record NamespaceFacts(DatabaseFacts facts, OfferedDatabases offer, Set<St
         }
     }
 
-    /** The other namespaces in which the databases of this one may need one. */
+    /**
+     * Returns the other namespaces in which the databases of this one look for a database that they
+     * need.
+     */
     public static Set<String> lookedAt(
             ClusterView view, String namespace, List<Preset> presets, PresetResources resources) {
         return of(view, namespace, presets, resources, _ -> OfferedDatabases.NOTHING, false)

@@ -13,12 +13,19 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The wait of a failover for an operator that is lost together with the primary. */
+/**
+ * In some databases, such as CloudNativePG, the operator promotes a standby when the primary is
+ * lost. If all of the operator's pods are lost together with the primary, the failover waits until
+ * Kubernetes replaces one of them. This class finds that case, and words a warning.
+ */
 public final class OperatorDelay {
 
     private OperatorDelay() {}
 
-    /** Sentences for people, if the loss of one node or one zone has that effect. */
+    /**
+     * Returns the warning if the loss of one node or one zone takes both the primary and the
+     * operator.
+     */
     public static Optional<String> ofAnyLoss(ClusterView view, String policy) {
         return of(view, policy, node -> Optional.of("node " + node.name()))
                 .or(() ->
@@ -30,7 +37,7 @@ public final class OperatorDelay {
                                                 .map("zone "::concat)));
     }
 
-    /** Sentences for people, if the loss of these nodes has that effect. */
+    /** Returns the warning if the loss of these nodes takes both the primary and the operator. */
     public static Optional<String> ofLoss(ClusterView view, String policy, List<NodeState> lost) {
         return of(
                 view,

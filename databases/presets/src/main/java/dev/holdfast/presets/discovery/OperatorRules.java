@@ -12,7 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What presets say about the PodDisruptionBudgets of the databases that they know. */
+/**
+ * An operator's PodDisruptionBudget may allow no eviction, and still not block a drain for good.
+ * CloudNativePG, for example, switches to another primary once the node is cordoned. This class
+ * looks up what a database's preset says about such budgets: when the operator lifts them, and how
+ * to turn them off.
+ */
 public final class OperatorRules {
     private final ClusterView view;
     private final PresetResources resources;
@@ -32,7 +37,7 @@ public final class OperatorRules {
         return Optional.ofNullable(byPod.get(pod.key()));
     }
 
-    /** How the operator lifts a budget of this pod; empty if it is not known to. */
+    /** How the operator lifts a budget of this pod; empty if the preset knows of no way. */
     public Optional<Preset.Lift> lift(PodState pod, DisruptionBudget budget) {
         return databaseOf(pod)
                 .flatMap(database ->

@@ -9,9 +9,13 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** Asks a preset for the quorum of a role at the sizes that a scale-down or advice may give it. */
+/**
+ * A preset may compute a role's quorum from the number of members, while the generated policy has
+ * only the resulting number. That number is wrong for a scale-down, or for advice to add members.
+ * This class asks the preset for the quorum at nearby sizes.
+ */
 final class OtherSizes {
-    /** By so many members, up and down. */
+    /** How far the sizes reach, in members up and down. */
     private static final int REACH = 4;
 
     private OtherSizes() {}

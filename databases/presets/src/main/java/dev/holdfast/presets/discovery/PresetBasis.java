@@ -5,16 +5,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a preset's policy rests on.
+ * A policy that Holdfast generates for a database rests partly on settings that were read, and
+ * partly on what is usual for the software. This record has both as sentences, so that users can
+ * see which assumptions to check.
  *
  * @param read what the operator's resource says, in whole sentences; may be empty
  * @param assumed what nothing tells, in whole sentences; may be empty
  */
 public record PresetBasis(String read, String assumed) {
-    /** Where nobody knows what it rests on. */
+    /** For a role about which nothing was read or assumed. */
     public static final PresetBasis NONE = new PresetBasis("", "");
 
-    /** That of several roles. */
+    /** Joins the sentences of several roles, without repeats. */
     static PresetBasis of(Collection<PresetBasis> roles) {
         return new PresetBasis(
                 joined(roles.stream().map(PresetBasis::read)),
@@ -26,7 +28,7 @@ public record PresetBasis(String read, String assumed) {
         return joined(Stream.of(read, assumed.isEmpty() ? "" : "Assumed: " + assumed));
     }
 
-    /** The same where the text before it says that it is assumed. */
+    /** Returns the sentences without the word "Assumed:", for a text that has already said so. */
     public String sentences() {
         return joined(Stream.of(read, assumed));
     }

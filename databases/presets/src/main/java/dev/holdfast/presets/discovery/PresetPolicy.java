@@ -31,7 +31,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The policy that a preset makes for one database, with the sizes and settings that it has. */
+/**
+ * A preset describes the databases of an operator or a chart in general, for example that a Kafka
+ * has the roles controllers and brokers. This class makes the policy for one such database. For
+ * each role it finds the pods, counts them together with the missing ones, and has {@link
+ * RoleReader} fill in the settings.
+ */
 final class PresetPolicy {
     private final JudgedView judged;
     private final RecognisedDatabase database;
@@ -39,7 +44,10 @@ final class PresetPolicy {
     private final Map<String, Object> selector;
     private final List<String> formerClaims;
 
-    /** The pods that its StatefulSets lack, where a role chooses its members by a condition. */
+    /**
+     * The pods that the database's StatefulSets lack. Needed only where a role chooses its members
+     * by a condition.
+     */
     private final List<PodState> missing;
 
     private final List<Map<String, Object>> roles = new ArrayList<>();
@@ -54,20 +62,23 @@ final class PresetPolicy {
     /** The sizes of the preset's roles, by their names. */
     private final Map<String, Integer> sizes = new HashMap<>();
 
-    /** The name of the role that says this about these members. */
-    private final Map<List<Object>, String> said = new HashMap<>();
+    /** The name of each role so far, by its members and rules, to find repeats. */
+    private final Map<List<Object>, String> namesByRules = new HashMap<>();
 
     /**
      * The members of a role.
      *
-     * @param size of the largest replica group, with members that should be there and are not
+     * @param size the size of the largest replica group, with members that should be there and are
+     *     not
      */
     private record Group(List<PodState> pods, int size) {}
 
     /**
-     * Makes it.
+     * Makes the roles of the database. This may add labels and stand-ins for missing pods to {@code
+     * judged}.
      *
-     * @throws InvalidPresetException when the preset makes no role of what the cluster has
+     * @throws dev.holdfast.presets.format.InvalidPresetException when the preset makes no valid
+     *     role from what the cluster has
      */
     PresetPolicy(JudgedView judged, PresetResources resources, RecognisedDatabase database) {
         this.judged = judged;
@@ -99,7 +110,10 @@ final class PresetPolicy {
         }
     }
 
-    /** Gives the pods that have this value a label with it. */
+    /**
+     * Gives each pod for which a named value is known a label with it, so that roles can select or
+     * group by the value.
+     */
     private void mark(Preset.Value value) {
         for (PodState pod : database.pods()) {
             settings.of(List.of(pod))
@@ -108,7 +122,10 @@ final class PresetPolicy {
         }
     }
 
-    /** What the role is made for: the database, or objects. */
+    /**
+     * Returns the settings for each role that a preset's role yields: one for the database, or with
+     * {@code forEach} one for each object, such as a KafkaTopic.
+     */
     private Collection<DatabaseSettings> subjects(PresetRole role) {
         List<DatabaseSettings> all =
                 role.forEach()
@@ -117,6 +134,10 @@ final class PresetPolicy {
         return role.only().map(only -> chosen(only, all)).orElse(all);
     }
 
+    /**
+     * Picks the objects that stand for all others: for each value of {@code per}, the one with the
+     * smallest {@code least}.
+     */
     private static Collection<DatabaseSettings> chosen(
             Preset.Only only, List<DatabaseSettings> all) {
         // An object without a number may be the worst.
@@ -190,7 +211,10 @@ final class PresetPolicy {
         return storageByVolume;
     }
 
-    /** Whether the role is for this database. */
+    /**
+     * Adds a role to the policy if it has members here and its conditions hold. Returns whether
+     * that is so.
+     */
     private boolean add(PresetRole given, DatabaseSettings names) {
         Optional<Map<String, Object>> chosen = chosen(given, names);
         if (chosen.isEmpty()) {
@@ -204,6 +228,8 @@ final class PresetPolicy {
             return false;
         }
         int size = given.sizeOf().map(sizes::get).orElse(group.size);
+        // The template's members are counted first, because the settings may depend on their
+        // number.
         RoleReader.Read read = RoleReader.read(given, sized(names, group.pods, size));
         Map<String, Object> rules = PolicyTree.merged(read.role(), chosen.get());
         Group counted = group(rules);
@@ -233,7 +259,10 @@ final class PresetPolicy {
         return true;
     }
 
-    /** With {@code Any} the factor is a setting of the database, which can be raised. */
+    /**
+     * Whether a role has a single copy by its nature. With {@code by: Any} it has not: the factor
+     * is then a setting of the database, which can be raised.
+     */
     private static boolean hasOneCopy(Map<String, Object> role) {
         return role.get("replication") instanceof Map<?, ?> replication
                 && String.valueOf(replication.get("factor")).equals("1")
@@ -247,7 +276,10 @@ final class PresetPolicy {
                         : names.get(name);
     }
 
-    /** Where all of a role's pods are missing, the others tell the settings. */
+    /**
+     * Returns the settings of a role's pods, with {@code members} set to a size. Where all of the
+     * role's pods are missing, the database's other pods tell the settings.
+     */
     private static DatabaseSettings sized(DatabaseSettings names, List<PodState> pods, int size) {
         return (pods.isEmpty() ? names : names.of(pods)).with("members", (long) size);
     }
@@ -285,7 +317,10 @@ final class PresetPolicy {
         return Optional.of(exact.isEmpty() ? Map.of() : Map.of("selector", exact));
     }
 
-    /** Counts by a role that has the same members, and says nothing true about their data. */
+    /**
+     * Finds and counts a role's members. The real factor may depend on the count, so this uses a
+     * trial role with the same members and a factor of 1.
+     */
     private Group group(Map<String, Object> role) {
         Map<String, Object> probe = new HashMap<>(role);
         probe.keySet().retainAll(List.of("selector", "members"));
@@ -326,13 +361,16 @@ final class PresetPolicy {
                 counts.values().stream().mapToInt(Integer::intValue).max().orElse(0));
     }
 
-    /** The same said of the same members would only be read twice: it keeps its first name. */
+    /**
+     * Adds a finished role, and returns its name. A role with the same members and rules as an
+     * earlier one would only repeat it in answers, so the earlier one's name is returned instead.
+     */
     private String enter(Map<String, Object> role, PresetBasis rests, Group group) {
         List<String> names = group.pods.stream().map(PodState::name).toList();
         Map<String, Object> rules = new HashMap<>(role);
         rules.keySet().removeAll(List.of("name", "selector"));
         members.addAll(names);
-        return said.computeIfAbsent(
+        return namesByRules.computeIfAbsent(
                 List.of(names, rules),
                 _ -> {
                     String wanted = Objects.toString(role.get("name"), "members");

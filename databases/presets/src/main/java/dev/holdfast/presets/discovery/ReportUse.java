@@ -15,7 +15,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** How one report counts for an answer. All questions have it in this form, also in JSON. */
+/**
+ * A report is what a database says about its own replicas, and it may be stale or incomplete. So an
+ * answer lists each report that it rests on, with its age and its limits. All questions use this
+ * form, also in JSON.
+ */
 @Doc("A DataReport that the answer rests on.")
 public record ReportUse(
         @Doc("`NAMESPACE/NAME`.") @Schema.Required String name,
@@ -41,7 +45,7 @@ public record ReportUse(
     }
 
     /**
-     * A report at some time.
+     * Describes a report as it counts at the time {@code now}.
      *
      * @param partial why fresh reports do not replace the policy's groups; empty where they do
      */
@@ -74,7 +78,10 @@ public record ReportUse(
                                         : "it is stale");
     }
 
-    /** Each report once, by name. A limit for one role is said for all. */
+    /**
+     * Returns each report once, sorted by name. If a report has a limit for one role, the limit is
+     * kept.
+     */
     public static List<ReportUse> merged(Stream<ReportUse> uses) {
         Map<String, ReportUse> all = new TreeMap<>();
         uses.forEach(use ->
@@ -82,7 +89,10 @@ public record ReportUse(
         return List.copyOf(all.values());
     }
 
-    /** The texts of the reports that are fresh, or of the others. Answers begin with the others. */
+    /**
+     * Returns the texts of either the fresh reports or the others. Answers begin with the reports
+     * that are not fresh.
+     */
     public static Stream<String> texts(List<ReportUse> uses, boolean fresh) {
         return uses.stream().filter(use -> use.fresh == fresh).map(ReportUse::text);
     }

@@ -24,19 +24,27 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What reports say about the roles of all policies. It is found before any role is doubted, because
- * a doubt brings the policy's groups back.
+ * A policy declares which members hold the same data, for example any three brokers of a Kafka. A
+ * report (a {@code DataReport}) is the database's own account of these replica groups. Where fresh
+ * reports cover a role, one set of a policy's members, they replace the declared groups. This class
+ * records for each role whether they do, and if not, why. Answers take their evidence from it.
+ *
+ * <p>{@link Discovery} creates this record before it marks any role as uncertain. {@link
+ * Role#doubted} makes the declared groups count again beside the reported ones, so afterwards such
+ * a role would no longer look reported.
  */
 public final class ReportedRoles {
-    /** By the key of the policy, then by name. Only roles that a report is about. */
+    /** By the key of the policy, then by the role's name. Only roles that a report is about. */
     private final Map<String, Map<String, OfRole>> policies = new HashMap<>();
 
     /**
+     * What reports say about one role.
+     *
      * @param repeats whether an earlier role says all that this one says
      */
     private record OfRole(RoleGroups groups, List<ReportUse> uses, boolean repeats) {}
 
-    /** Those of a view, at its time. */
+    /** Reads the reports of a view. The view's time decides which are fresh. */
     ReportedRoles(ClusterView view) {
         view.forEachPolicy(policy -> {
             if (view.hasReports(policy.policy().namespace())) {
@@ -72,6 +80,10 @@ public final class ReportedRoles {
         policies.put(policy.policy().key(), roles);
     }
 
+    /**
+     * Explains, as a clause for people, why a fresh report does not replace all declared groups of
+     * a role.
+     */
     private static String whyPartial(ClusterView view, RoleMembers members, RoleGroups groups) {
         if (members.role().reportsMode() == Role.Reports.Additional) {
             return "the policy has reports: Additional";
@@ -100,11 +112,15 @@ public final class ReportedRoles {
                 : "it has no group for some members of the role " + members.role().name();
     }
 
+    /** Whether each reported group says how many members a read and a write need. */
     private static boolean statesNeeds(RoleGroups groups) {
         return groups.reported().stream().map(ReportedGroup::group).allMatch(Group::statesNeeds);
     }
 
-    /** Whether each no and each unknown of the later role is one of the earlier role, too. */
+    /**
+     * Whether the later role adds nothing to an answer: wherever its result is no or unknown, so is
+     * the earlier role's.
+     */
     private static boolean includes(RoleGroups earlier, RoleGroups later) {
         if (!earlier.isReported()
                 || !later.isReported()
@@ -117,6 +133,10 @@ public final class ReportedRoles {
                 .allMatch(group -> group.needs().equals(needs.get(group.group())));
     }
 
+    /**
+     * Whether the first role has goals at least as strict as the other's, and counts on no more
+     * units outside the cluster.
+     */
     private static boolean asksNoLess(Role one, Role other) {
         return one.replication().external() <= other.replication().external()
                 && other.survive().stream()
@@ -139,8 +159,9 @@ public final class ReportedRoles {
     }
 
     /**
-     * Whether reports have made a generated role the same as an earlier one. Answers leave it out.
-     * It stays in its policy, because it still places members.
+     * Whether reports have made a generated role redundant, because an earlier role has the same
+     * reported groups and goals at least as strict. Answers leave such a role out. It stays in its
+     * policy, because it still places members.
      */
     public boolean repeats(String policy, String role) {
         return of(policy, role).filter(OfRole::repeats).isPresent();
@@ -151,7 +172,11 @@ public final class ReportedRoles {
         return of(policy, role).map(OfRole::uses).orElse(List.of());
     }
 
-    /** A generated policy without the assumptions that reports have replaced. */
+    /**
+     * Returns the description of a generated policy without the assumptions that reports have
+     * replaced. A workload that only the general rules judged takes its database's name from the
+     * report.
+     */
     Known told(String policy, Known known) {
         Map<String, PresetBasis> roles = new LinkedHashMap<>(known.roles());
         List<RoleGroups> reported =
@@ -181,7 +206,10 @@ public final class ReportedRoles {
                 known.unreplicated());
     }
 
-    /** A database such as Cassandra leaves it to its clients how many copies they wait for. */
+    /**
+     * Returns what is still assumed about a reported role. A database such as Cassandra leaves it
+     * to its clients how many copies they wait for, so its report cannot tell.
+     */
     private static PresetBasis basis(RoleGroups groups) {
         Quorum quorum = groups.role().quorum();
         return statesNeeds(groups)

@@ -17,37 +17,53 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Puts what the cluster says about a database into one role of its preset. */
+/**
+ * A preset describes each role of a database, such as Kafka's brokers, as a template. The real
+ * numbers stand in the cluster, for example {@code default.replication.factor} in the operator's
+ * resource. This class fills in one role for one database, and records what was read and what had
+ * to be assumed.
+ *
+ * <p>The role is built in layers. The template is the first. Each entry of the preset's {@code
+ * read} adds another, with the fields of the first source that has a usable value, or else with the
+ * entry's {@code otherwise}. Later layers replace fields of earlier ones.
+ */
 final class RoleReader {
     private final DatabaseSettings settings;
     private final List<Layer> layers = new ArrayList<>();
-    private final Map<String, List<String>> says = new LinkedHashMap<>();
+
+    /** Phrases such as "replication factor 3", by the object that they were read from. */
+    private final Map<String, List<String>> readByOrigin = new LinkedHashMap<>();
+
     private final List<String> assumed = new ArrayList<>();
+
+    /** Sentences about why the sources of an entry gave no value, for entries that fell back. */
     private final List<String> gaps = new ArrayList<>();
 
-    /** Of all that the role reads, also of the values that its fields name. */
-    private final Trace whole = new Trace();
+    /** Records all that is read for the role, including the named values that its fields use. */
+    private final Trace roleTrace = new Trace();
 
     /**
-     * A role with what it rests on.
+     * A finished role, with what was read and assumed for it.
      *
-     * @param role as in a policy
+     * @param role its fields, as in a policy's YAML
      */
     record Read(Map<String, Object> role, PresetBasis basis) {}
 
     /**
-     * Fields of the role, which replace those of earlier layers, with the names for their texts.
+     * Fields of the role, which replace the same fields of earlier layers.
+     *
+     * @param names the values for the expressions in these fields
      */
     private record Layer(Map<String, Object> fields, ExpressionNames names) {}
 
     private RoleReader(DatabaseSettings settings) {
-        this.settings = settings.tracing(whole);
+        this.settings = settings.tracing(roleTrace);
     }
 
     /**
-     * A role as the cluster has it.
+     * Fills in a preset's role with the settings of one database.
      *
-     * @param settings of its members
+     * @param settings the settings of the role's members
      */
     static Read read(PresetRole given, DatabaseSettings settings) {
         RoleReader reader = new RoleReader(settings);
@@ -55,11 +71,13 @@ final class RoleReader {
         reader.assumed.add(TextTemplate.text(given.assumed(), settings));
         given.read().forEach(reader::read);
         Map<String, Object> role = reader.doubted(role(reader.layers));
+        // What could not be read counts as an assumption, and so weakens the role's evidence.
         reader.assumed.addAll(reader.gaps);
-        reader.assumed.addAll(reader.whole.withheld());
+        reader.assumed.addAll(reader.roleTrace.withheld());
         settings.unlistedSubjects(given).forEach(reader.assumed::add);
+        // One sentence for each object: "Read from Kafka db/bus: replication factor 3."
         List<String> read = new ArrayList<>();
-        reader.says.forEach((origin, what) ->
+        reader.readByOrigin.forEach((origin, what) ->
                 read.add(
                         (origin.isEmpty() ? "With " : "Read from " + origin + ": ")
                                 + String.join(", ", what)
@@ -71,15 +89,18 @@ final class RoleReader {
                         PresetBasis.joined(reader.assumed.stream())));
     }
 
-    /** Where members disagree, no default stands in for what they say. */
+    /**
+     * Marks the role as uncertain if its members differ in a setting, so that it gets no yes. No
+     * default can stand in for what they say.
+     */
     private Map<String, Object> doubted(Map<String, Object> role) {
-        return whole.disputes().stream()
+        return roleTrace.disputes().stream()
                 .findFirst()
                 .map(dispute -> doubted(role, new Uncertainty(Uncertainty.As.BestCase, dispute)))
                 .orElse(role);
     }
 
-    /** A role with a doubt on top of its own. */
+    /** Returns the role with a further uncertainty, combined with any that it already has. */
     static Map<String, Object> doubted(Map<String, Object> role, Uncertainty doubt) {
         Uncertainty both =
                 role.get("uncertain") instanceof Map<?, ?> own
@@ -94,19 +115,24 @@ final class RoleReader {
         return PolicyTree.merged(role, Map.of("uncertain", fields));
     }
 
+    /**
+     * Adds the layer for one entry of {@code read}. The sources are tried in order, and the first
+     * whose value makes a valid role wins. If none does, the entry's fallback applies.
+     */
     private void read(RoleReading reading) {
         List<String> missed = new ArrayList<>();
         for (SettingSource source : reading.from()) {
-            Trace trace = whole.part();
+            Trace trace = roleTrace.part();
             Optional<Object> value = settings.tracing(trace).read(source, true);
             missed.addAll(trace.gaps());
             if (value.isPresent()) {
                 DatabaseSettings names = settings.with("value", value.get()).tracing(trace);
                 layers.add(new Layer(source.role(), names));
-                // A preset may make nonsense of a value that nobody thought of.
+                // A value that the preset's author did not expect may make an invalid role.
                 if (PolicyTree.accepts(role(layers))) {
                     String said = TextTemplate.text(source.says(), names);
-                    says.computeIfAbsent(
+                    readByOrigin
+                            .computeIfAbsent(
                                     String.join(" and ", trace.origins()), _ -> new ArrayList<>())
                             .add(said);
                     assumed.add(TextTemplate.text(source.assumed(), names));
@@ -123,7 +149,10 @@ final class RoleReader {
         gaps.addAll(missed);
     }
 
-    /** The factor is filled in first, because other fields may name it. */
+    /**
+     * Merges the layers into a role, in two passes. The first computes only the replication factor,
+     * because other fields may use it, as in {@code <majority of factor>}.
+     */
     private static Map<String, Object> role(List<Layer> layers) {
         List<Layer> ofReplication =
                 layers.stream()

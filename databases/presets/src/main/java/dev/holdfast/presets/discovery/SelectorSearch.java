@@ -20,10 +20,14 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds a label selector for pods that were chosen by something else, such as their image. */
+/**
+ * A policy selects pods only by their labels, but Holdfast may have recognised a database's pods by
+ * something else, such as their image. This class finds a label selector for such pods. It uses
+ * only labels that outlast restarts, upgrades and failovers.
+ */
 public final class SelectorSearch {
-    /** They differ from pod to pod, or change with each upgrade. */
-    private static final Set<String> PASSING =
+    /** Labels that differ from pod to pod, or change with each upgrade. */
+    private static final Set<String> UNSTABLE_LABELS =
             Set.of(
                     "controller-revision-hash",
                     "pod-template-hash",
@@ -37,12 +41,18 @@ public final class SelectorSearch {
                     "heritage",
                     "version");
 
-    /** A selector may have 64 requirements with 128 values each. */
+    /**
+     * The most labels, requirements or values to use. A selector may have 64 requirements with 128
+     * values each.
+     */
     private static final int MOST = 32;
 
     private final List<Map<String, String>> inside;
 
-    /** Of these pods. Those of a StatefulSet count by its template, as its missing pods do. */
+    /**
+     * Prepares a search for these pods. A StatefulSet's pod counts with the labels of its template,
+     * so that missing pods match too.
+     */
     SelectorSearch(ClusterView view, Collection<PodState> pods) {
         this.inside = pods.stream().map(pod -> lasting(view, pod)).distinct().toList();
     }
@@ -50,22 +60,22 @@ public final class SelectorSearch {
     /** The labels of a pod that a selector may rely on. */
     public static Map<String, String> lasting(ClusterView view, PodState pod) {
         Map<String, String> labels = new TreeMap<>(pod.labels());
-        labels.keySet().removeIf(SelectorSearch::passes);
+        labels.keySet().removeIf(SelectorSearch::isUnstable);
         Workload.statefulSet(view, pod)
                 .map(StatefulSetState::templateLabels)
                 .ifPresent(template -> labels.entrySet().retainAll(template.entrySet()));
         return labels;
     }
 
-    private static boolean passes(String key) {
+    private static boolean isUnstable(String key) {
         // Holdfast and Kubernetes add labels to a pod that has a policy or a node.
-        return PASSING.contains(key)
+        return UNSTABLE_LABELS.contains(key)
                 || LabelSyntax.changes(key)
                 || key.startsWith("holdfast.dev/")
                 || key.startsWith("topology.kubernetes.io/");
     }
 
-    /** The labels that they all have, as a selector. */
+    /** Returns a selector of the labels that all the pods have. */
     Map<String, Object> common() {
         Map<String, String> common = new TreeMap<>(inside.getFirst());
         inside.forEach(labels -> common.entrySet().retainAll(labels.entrySet()));
@@ -75,10 +85,10 @@ public final class SelectorSearch {
     }
 
     /**
-     * A selector of them, made so narrow that it selects none of the others.
+     * Narrows a selector of the wanted pods until it selects none of {@code others}.
      *
-     * @param all the pods themselves
-     * @return empty when no labels tell them apart
+     * @param all the wanted pods
+     * @return empty when no labels tell the wanted pods from the others
      */
     Optional<Map<String, Object>> without(
             Map<String, Object> selector, Collection<PodState> others, Collection<PodState> all) {
@@ -109,7 +119,7 @@ public final class SelectorSearch {
         Stream<Map<String, Object>> notIn =
                 new TreeMap<>(other)
                         .entrySet().stream()
-                                .filter(label -> !passes(label.getKey()))
+                                .filter(label -> !isUnstable(label.getKey()))
                                 .filter(label ->
                                         all.stream()
                                                 .noneMatch(pod ->

@@ -13,14 +13,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Cuts texts down to what sources need to find the same values in them. The match of a regular
- * expression is not enough: it may reach across a password. For one thread.
+ * A dump of a cluster must keep the settings that presets read, but a configuration file may also
+ * hold passwords. Keeping the match of a regular expression is not safe, because it may reach
+ * across a password. So this class drops or replaces each line and word of a text that the sources
+ * do not need to find the same values. It is not thread-safe.
  */
 public final class Excerpts {
     private static final Pattern LINE = Pattern.compile("[^\n]*+\n|[^\n]++");
     private static final Pattern WORD = Pattern.compile("(?s)[\\p{L}\\p{N}]++|.");
 
-    /** Characters that are searched for one text. A file with thousands of matches needs more. */
+    /**
+     * The most characters to search for one text. A file with thousands of matches needs more, and
+     * gets no excerpt.
+     */
     private static final long MOST_WORK = 200_000_000;
 
     private final Map<List<Object>, Optional<String>> done = new HashMap<>();
@@ -33,7 +38,7 @@ public final class Excerpts {
         return done.computeIfAbsent(List.of(text, sources), _ -> new Cut(text, sources).excerpt());
     }
 
-    /** Whether the whole text in its place is the value. */
+    /** Whether a source takes the whole text as its value, so that nothing can be cut. */
     private static boolean readsAll(SettingSource source) {
         return source.find().isEmpty() && source.argument().isEmpty();
     }
@@ -57,7 +62,7 @@ public final class Excerpts {
                                 part.matcher(text()).results().map(MatchResult::group).toList());
                 drop(0, parts.size());
             }
-            // What is left may stand where any word would do.
+            // A word that is left may only be needed as some word, so try a neutral one.
             parts.removeIf(String::isEmpty);
             for (int i = 0; i < parts.size() && work <= MOST_WORK; i++) {
                 if (Character.isLetterOrDigit(parts.get(i).codePointAt(0))
@@ -68,6 +73,7 @@ public final class Excerpts {
             return work > MOST_WORK ? Optional.empty() : Optional.of(text());
         }
 
+        /** Drops a range of parts if no value changes. Otherwise it tries each half. */
         private void drop(int from, int to) {
             if (work <= MOST_WORK && !replace(from, to, "") && to - from > 1) {
                 drop(from, (from + to) / 2);

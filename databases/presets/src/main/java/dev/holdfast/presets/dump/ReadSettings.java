@@ -34,15 +34,17 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Which settings presets may read of a cluster. Conditions of sources and roles do not count here,
- * because a question may change the cluster.
+ * A dump of a cluster should give the same answers as the cluster, without copying every variable,
+ * ConfigMap and operator's resource. This class finds the settings that presets may read, so that
+ * the dump keeps just these. It ignores the conditions of sources and roles, because a question may
+ * change the cluster and make them hold.
  */
 public final class ReadSettings {
     private final ClusterView view;
     private final PresetResources resources;
     private final Map<String, List<PodState>> pods = new HashMap<>();
 
-    /** By the pods of the view, and by the templates of its StatefulSets. */
+    /** The sources that read each pod of the view, and each template of its StatefulSets. */
     private final IdentityHashMap<PodState, Set<SettingSource>> ofPods = new IdentityHashMap<>();
 
     private final IdentityHashMap<PodState, PodState> templates = new IdentityHashMap<>();

@@ -4,8 +4,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * An expression such as {@code majority of members up to 7}. What is computed from an unknown value
- * is unknown, unless the rest decides it.
+ * An expression in a preset, such as {@code majority of members up to 7}. Presets use them for
+ * numbers and conditions that depend on a database's size and settings. A setting may be
+ * unreadable, so a value can be unknown. What is computed from an unknown value is unknown, unless
+ * the rest decides it.
  */
 public final class Expression {
     private final String text;
@@ -27,17 +29,20 @@ public final class Expression {
         return new ExpressionParser(text).whole();
     }
 
-    /** Its value, as {@link ExpressionNames#get} has them. */
+    /**
+     * Evaluates the expression to a {@code Long}, a {@code String} or a {@code Boolean}; empty if
+     * the value is unknown.
+     */
     public Optional<Object> value(ExpressionNames known) {
         return term.value(known);
     }
 
-    /** Whether it is known to be true. */
+    /** Whether the expression is known to be true. */
     public boolean holds(ExpressionNames known) {
         return value(known).flatMap(Term::truth).orElse(false);
     }
 
-    /** The names that it uses. */
+    /** The names that the expression uses. */
     public Set<String> names() {
         return names;
     }

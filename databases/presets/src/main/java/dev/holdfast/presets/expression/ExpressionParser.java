@@ -9,9 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads one expression. Each method reads the operators that bind more tightly than those of the
- * method before it. Operators stand between spaces, because the keys of labels have dashes and
- * slashes.
+ * Parses one {@link Expression} of a preset by recursive descent. Each method reads the operators
+ * that bind more tightly than those of the method before it. Operators stand between spaces,
+ * because the keys of labels have dashes and slashes.
  */
 final class ExpressionParser {
     private static final Pattern TOKEN = Pattern.compile("\\G\\s*('[^']*'|[<>()]|[^\\s<>()']+)");
@@ -38,7 +38,7 @@ final class ExpressionParser {
     }
 
     Expression whole() {
-        // A label may be called as an operator is.
+        // A single word is never an operator: a label may have an operator's name.
         Term term = tokens.size() == 1 ? atom() : choice();
         if (next < tokens.size()) {
             throw mistake(

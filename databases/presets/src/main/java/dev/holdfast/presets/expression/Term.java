@@ -4,7 +4,11 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 
-/** A part of an expression, and how parts are combined. */
+/**
+ * A node of a parsed {@link Expression}, with the operators that combine nodes. An empty value
+ * means unknown. The logic has three values: {@code true or unknown} is true, and {@code false or
+ * unknown} is unknown.
+ */
 @FunctionalInterface
 interface Term {
     Pattern NUMBER = Pattern.compile("-?[0-9]{1,18}");
@@ -34,7 +38,7 @@ interface Term {
                 value(names).flatMap(a -> other.value(names).map(b -> operation.apply(a, b)));
     }
 
-    /** A division by 0 and an overflow are unknown. */
+    /** Combines two numbers. The result of a division by 0 or an overflow is unknown. */
     default Term withNumber(Term other, BiFunction<Long, Long, Object> operation) {
         return names -> {
             Optional<Long> second = other.value(names).flatMap(Term::number);

@@ -8,11 +8,12 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Fills in the expressions that a preset's texts have in angle brackets. What is no expression, or
- * has no known value, stays as it is. A value is never read as an expression again.
+ * A preset's texts and roles have expressions in angle brackets, as in {@code factor: <members up
+ * to 3>}. This class fills them in for one database. What is no expression, or has no known value,
+ * stays as it is. A value is never read as an expression again.
  */
 public final class TextTemplate {
-    /** Only presets have such texts, so there are few. */
+    /** A cache of parsed texts. It needs no limit, because only presets have such texts. */
     private static final Map<String, List<Part>> PARSED = new ConcurrentHashMap<>();
 
     /** Fields of a policy that hold texts only, whatever these look like. */
@@ -33,7 +34,10 @@ public final class TextTemplate {
         return filled.toString();
     }
 
-    /** The same for all texts of a tree. One that is a single expression may become a number. */
+    /**
+     * Fills in all texts of a tree of maps and lists. A text that is a single expression may become
+     * a number.
+     */
     public static Map<String, Object> tree(Map<?, ?> tree, ExpressionNames names) {
         return tree(tree, names, false);
     }

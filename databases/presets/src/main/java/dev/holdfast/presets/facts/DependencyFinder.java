@@ -17,10 +17,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the database that a preset says its own needs.
+ * A database may not work without another one, as a Kafka may need its ZooKeeper. Its preset says
+ * only what sort of database that is, and which setting has the address. This record finds the
+ * needed database, by its address or else by shared labels. If neither singles one out, each
+ * database of that sort is returned as a possible one.
  *
- * @param offers what a namespace has
- * @param own the keys of the policies that judge the one in need
+ * @param offers gives the databases of a namespace
+ * @param own the keys of the policies that judge {@code database} itself
  */
 record DependencyFinder(
         Function<String, OfferedDatabases> offers,
@@ -32,17 +35,17 @@ record DependencyFinder(
 
     private static final Pattern ORDINAL = Pattern.compile("-[0-9]{1,9}$");
 
-    /** Tenants write the addresses, and each costs a search. */
+    /** The most hosts to look up. Tenants write the addresses, and each costs a search. */
     private static final int MOST_HOSTS = 256;
 
     /**
      * One meaning of a host's name.
      *
-     * @param names of a Service, and perhaps of one of its pods
+     * @param names the name of a Service, and perhaps of one of its pods
      */
     private record Host(String namespace, List<String> names) {}
 
-    /** Empty when the view has nothing like it. */
+    /** Returns the needed databases; empty when the view has none of that sort. */
     List<DatabaseNeed> find(DatabaseSettings settings) {
         Optional<List<Host>> hosts = need.at().flatMap(at -> at.value(settings)).map(this::hosts);
         String here = database.namespace();
@@ -83,7 +86,10 @@ record DependencyFinder(
                 .toList();
     }
 
-    /** As the cluster's DNS reads it: {@code [POD.]SERVICE[.NAMESPACE[.svc...]]}. */
+    /**
+     * Splits a host's name as the cluster's DNS reads it: {@code
+     * [POD.]SERVICE[.NAMESPACE[.svc...]]}.
+     */
     private Stream<Host> meanings(String host) {
         List<String> parts =
                 Stream.of(host.split("\\.", -1)).filter(part -> !part.isEmpty()).toList();
@@ -114,7 +120,10 @@ record DependencyFinder(
         return pod.software().containers().stream().map(Software.Container::repository);
     }
 
-    /** Charts call a Service as its StatefulSet, perhaps with an ending. */
+    /**
+     * Whether one of the hosts names a pod or its Service. Charts name a Service after its
+     * StatefulSet, perhaps with a suffix.
+     */
     private static boolean isNamed(PodState pod, List<Host> hosts) {
         String name = Workload.name(pod);
         List<String> names =

@@ -7,8 +7,10 @@ import java.util.LongSummaryStatistics;
 import java.util.Set;
 
 /**
- * The risks that the options of one drain accept. The guard does not see them, so under an enforced
- * policy only {@code lossOf} counts.
+ * A drain may have to stop a pod that cannot move, or destroy its data, and the user can accept
+ * that with options. This record has the risks that the options of one drain accept. The admission
+ * webhook that guards evictions does not see them, so under an enforced policy only {@code lossOf}
+ * counts.
  *
  * @param pause a pod that cannot move may be down until its node is back
  * @param emptyDirs a pod whose pause is accepted may lose the data that no claim keeps
@@ -18,7 +20,7 @@ import java.util.Set;
  */
 public record DrainConsent(
         boolean pause, boolean emptyDirs, Set<String> lossOf, long checkedUntil) {
-    /** Nothing. */
+    /** Accepts no risk. */
     public static final DrainConsent NONE = new DrainConsent(false, false, Set.of(), 0);
 
     public DrainConsent {

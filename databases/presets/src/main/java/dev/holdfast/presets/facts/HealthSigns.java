@@ -23,9 +23,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 
-/** Reads what pods and operators' resources say is wrong with the databases of one namespace. */
+/**
+ * A Ready pod is not always a healthy member of its database. CloudNativePG may have fenced it, or
+ * Elasticsearch may say that its health is red. A preset names such signs, and this class reads
+ * them from the pods and operators' resources of one namespace.
+ *
+ * <p>A sign has one of three effects: a Ready pod counts as down, a role can get no yes, or a dead
+ * member no longer counts because others have taken over its data.
+ */
 public final class HealthSigns {
-    /** A status may not know of a member that has stopped less than this time before. */
+    /** A database's status may not yet know of a member that stopped less than this time before. */
     private static final Duration NOTICED = Duration.ofMinutes(10);
 
     private final ClusterView view;

@@ -10,12 +10,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * A storage system that runs in the cluster and that a preset judges, such as Ceph. Its volumes are
- * there while it works, so whoever has one needs it.
+ * A storage system such as Ceph may run in the cluster, on nodes that fail too. Its volumes are
+ * available only while it works, so each database with such a volume needs it. This record
+ * describes one such system, and tells which of its roles a volume needs.
  *
- * @param what for people
- * @param policy the key of one that judges it
- * @param roles all of the preset's; empty where a stored policy judges it
+ * @param what the system's name, for people
+ * @param policy the key of a policy that judges the system
+ * @param roles all roles that its preset made; empty where a stored policy judges it
+ * @param keeping the roles that hold the data of volumes, such as Ceph's pools
  */
 public record InClusterStorage(String what, String policy, Set<String> roles, List<Role> keeping) {
     /** What {@code serves} can ask about a volume. */
@@ -29,7 +31,10 @@ public record InClusterStorage(String what, String policy, Set<String> roles, Li
      */
     public record Role(String name, Predicate<Map<String, String>> serves) {}
 
-    /** Where the keeper of a volume would run, if Rook made it. A watch looks only there. */
+    /**
+     * Returns the namespace in which a volume's Ceph would run, if Rook made it. A watch looks only
+     * there.
+     */
     static Optional<String> namespaceOf(VolumeState volume) {
         String driver = volume.driver();
         return driver.endsWith(".csi.ceph.com")
@@ -40,7 +45,10 @@ public record InClusterStorage(String what, String policy, Set<String> roles, Li
                 : Optional.empty();
     }
 
-    /** It needs the roles that keep it, and those that keep no volume, such as monitors. */
+    /**
+     * Returns what a volume needs of this system: the roles that keep it, and the roles that keep
+     * no volume, such as monitors. Empty if no role keeps it.
+     */
     Optional<DatabaseNeed> neededBy(Map<String, String> volume) {
         List<String> own =
                 keeping.stream().filter(role -> role.serves.test(volume)).map(Role::name).toList();

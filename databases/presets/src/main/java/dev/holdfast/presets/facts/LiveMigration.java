@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * KubeVirt answers the eviction of a machine's pod with a live migration, if the machine is set to
- * and can.
+ * KubeVirt answers the eviction of a virtual machine's pod with a live migration, if the machine is
+ * set to migrate and is able to. Such an eviction does not stop the machine. This class reads from
+ * the VirtualMachineInstance which pods migrate, and which can never be evicted.
  */
 public final class LiveMigration {
     public static final PresetResources.Kind MACHINE =

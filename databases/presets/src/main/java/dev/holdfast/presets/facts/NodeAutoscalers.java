@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Tells whether Karpenter or cluster-autoscaler adds a node for a pending pod. For one thread. */
+/**
+ * An evicted pod that fits no other node stays pending, unless Karpenter or cluster-autoscaler adds
+ * a node for it. This class tells whether one of them would. It is not thread-safe.
+ */
 public final class NodeAutoscalers {
     private static final List<String> KARPENTER =
             List.of("karpenter.sh/nodepool", "karpenter.sh/provisioner-name");
@@ -28,8 +31,8 @@ public final class NodeAutoscalers {
     }
 
     /**
-     * Whether a new node like the pod's own would come, and suit it. cluster-autoscaler cannot make
-     * one for itself.
+     * Whether a new node like the pod's own would come, and suit it. cluster-autoscaler cannot add
+     * a node for its own pod.
      */
     public boolean addNodeFor(PodState pod) {
         @Nullable NodeState node = pod.node().map(view::node).orElse(null);
@@ -48,7 +51,10 @@ public final class NodeAutoscalers {
                         .allMatch(affinity -> affinity.matches(twin));
     }
 
-    /** A provider may run it outside the cluster. Then only its taints and its ConfigMap tell. */
+    /**
+     * Whether the cluster has cluster-autoscaler. A provider may run it outside the cluster, and
+     * then only its taints and its ConfigMap tell.
+     */
     private boolean hasClusterAutoscaler() {
         if (clusterAutoscaler == null) {
             List<PodState> own = new ArrayList<>();

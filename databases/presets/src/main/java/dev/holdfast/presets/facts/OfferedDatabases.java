@@ -9,13 +9,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The databases of one namespace, as far as others may need them.
+ * A database may need one in another namespace, such as a shared ZooKeeper or the Ceph that holds
+ * its volumes. This record lists the databases of one namespace, with just what is needed to find
+ * them.
  *
  * @param databases each with the name of its policy, or of its workload where it has none
- * @param storage those of them that keep the volumes of others
+ * @param storage the storage systems among them, which keep the volumes of others
  */
 public record OfferedDatabases(List<Database> databases, List<InClusterStorage> storage) {
-    /** Of a namespace without databases. */
+    /** For a namespace without databases. */
     public static final OfferedDatabases NOTHING = new OfferedDatabases(List.of(), List.of());
 
     /** A policy with its members, or pods that have none. */
@@ -27,7 +29,7 @@ public record OfferedDatabases(List<Database> databases, List<InClusterStorage> 
     }
 
     /**
-     * What a namespace has in a view.
+     * Lists the databases that a namespace has in a view.
      *
      * @param unjudged its workloads with data and without a policy
      */
@@ -53,8 +55,8 @@ public record OfferedDatabases(List<Database> databases, List<InClusterStorage> 
     }
 
     /**
-     * It stays the same while pods restart. Others need to look for their databases again when it
-     * changes.
+     * Returns a summary that stays the same while pods restart. When it changes, other namespaces
+     * must look again for the databases that they need.
      */
     public Set<List<Object>> outline() {
         Set<List<Object>> outline = new HashSet<>();

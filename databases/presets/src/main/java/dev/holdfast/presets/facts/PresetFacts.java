@@ -32,12 +32,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Makes the {@link DatabaseFacts} of one namespace. Commands and the service both get them here.
+ * A policy says how a database keeps its data, but not what is unhealthy now, or what else the
+ * database needs: a ZooKeeper, a proxy, its operator, or a storage system. Presets, the
+ * descriptions of operators' and charts' databases, say how to find that out. This class gathers it
+ * into the {@link DatabaseFacts} of one namespace, for both the commands and the service.
  */
 public final class PresetFacts {
     /**
-     * Mayastor publishes a volume on another node only while its etcd works. Its charts name these
-     * namespaces.
+     * The pods that volumes need, by their CSI driver. Mayastor publishes a volume on another node
+     * only while its etcd works. Its charts name these namespaces.
      */
     private static final Map<String, List<NeededPods>> OF_DRIVERS =
             Map.of(
@@ -67,9 +70,9 @@ public final class PresetFacts {
     /**
      * The databases that others may need.
      *
-     * @param offers what a namespace has
-     * @param storage all storage systems; empty where only those of the namespace that a volume
-     *     names are looked at
+     * @param offers gives the databases of a namespace
+     * @param storage all storage systems; if empty, only the namespace that a volume names is
+     *     searched
      */
     public record Others(
             Function<String, OfferedDatabases> offers, List<InClusterStorage> storage) {}
@@ -86,8 +89,8 @@ public final class PresetFacts {
     /**
      * The facts of a namespace, without {@linkplain DatabaseFacts.Needs#assumed assumed policies}.
      *
-     * @param view without facts, and with a policy for each database that is judged
-     * @param databases those of the namespace
+     * @param view the cluster without facts, and with a policy for each database that is judged
+     * @param databases the recognised databases of the namespace
      */
     public static DatabaseFacts of(
             ClusterView view,
@@ -161,7 +164,10 @@ public final class PresetFacts {
                                 need.like().pattern())));
     }
 
-    /** Of several installations, nothing tells which one serves this namespace. */
+    /**
+     * Records that a failover needs the operator, if it is installed once. Of several
+     * installations, nothing tells which one serves this namespace.
+     */
     private void addOperator(RecognisedDatabase database, String image) {
         List<NeededPods> installed =
                 OperatorPods.of(view, image).stream()
@@ -211,7 +217,7 @@ public final class PresetFacts {
         };
     }
 
-    /** The resources, which note for these policies what could not be listed. */
+    /** Wraps the resources, so that each kind that cannot be listed is noted for these policies. */
     private PresetResources noting(Set<String> policies) {
         return (kind, in) -> {
             var objects = resources.in(kind, in);
@@ -234,6 +240,7 @@ public final class PresetFacts {
         pods.computeIfAbsent(policy, _ -> new LinkedHashSet<>()).add(needed);
     }
 
+    /** Records which storage systems and driver pods each policy needs for its members' volumes. */
     private void addStorage() {
         // Volumes of one StorageClass say the same.
         Map<Map<String, String>, List<DatabaseNeed>> known = new HashMap<>();
@@ -260,7 +267,10 @@ public final class PresetFacts {
         }
     }
 
-    /** The class of a planned volume may have a parameter that beats its pool. */
+    /**
+     * Whether a volume may belong to a storage system in the cluster. The StorageClass of a planned
+     * volume may have a parameter that overrides its pool.
+     */
     private static boolean mayBeInClusterStorage(VolumeState volume) {
         return !(volume.copies() instanceof VolumeState.Copies.Listed)
                 && !(volume.isPlanned()

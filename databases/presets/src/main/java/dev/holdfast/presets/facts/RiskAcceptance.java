@@ -17,7 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads the annotation {@link WellKnown#MAY_PAUSE}, and adds what a drain's options accept. */
+/**
+ * Some pods cannot be evicted without downtime or a loss of data, and their owner may accept that.
+ * This class collects what is accepted in one namespace. It reads the annotation {@link
+ * WellKnown#MAY_PAUSE} from pods, workloads and operators' resources, and adds what a drain's
+ * options accept.
+ */
 public final class RiskAcceptance {
     /** Where the annotation stands in an object. */
     public static final ValuePath ANNOTATION =
@@ -28,7 +33,7 @@ public final class RiskAcceptance {
     private RiskAcceptance() {}
 
     /**
-     * @param databases those of the namespace
+     * @param databases the recognised databases of the namespace
      */
     static AcceptedRisks of(
             ClusterView view,

@@ -8,8 +8,8 @@ import dev.holdfast.view.PodState;
 import java.util.Optional;
 
 /**
- * An annotation that a user may write on a StatefulSet, on a Deployment or on a pod. That of the
- * workload wins, because it can be changed without a restart.
+ * An annotation that a user may write on a StatefulSet, on a Deployment or on a pod. The value on
+ * the StatefulSet or Deployment wins, because it can be changed without a restart.
  */
 public final class WorkloadAnnotation {
     private final String key;
@@ -20,7 +20,7 @@ public final class WorkloadAnnotation {
         this.path = ValuePath.of("metadata.annotations['" + key + "']");
     }
 
-    /** Returns its value for a pod. */
+    /** Returns the annotation's value for a pod. */
     public Optional<String> of(ClusterView view, PresetResources resources, PodState pod) {
         return Workload.statefulSet(view, pod)
                 .map(owner -> owner.template().annotations().get(key))

@@ -2,9 +2,15 @@ package dev.holdfast.presets.format;
 
 import java.util.List;
 
-/** The presets that Holdfast comes with. */
+/**
+ * The list of the presets that Holdfast comes with. Each is a YAML file among this module's
+ * resources, and describes the databases of one operator or chart.
+ */
 public final class BuiltIn {
-    /** The names of their files. The first that knows a pod speaks for it. */
+    /**
+     * The names of the presets' files. The order matters: a pod belongs to the first preset that
+     * recognises it.
+     */
     public static final List<String> NAMES =
             List.of(
                     "kubeblocks",

@@ -15,8 +15,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Where an operator's resource says how many pods it wants. A policy that lasts takes its size from
- * there.
+ * Operators such as CloudNativePG and Strimzi make their pods without a StatefulSet, so only their
+ * own resource says how many there should be. A pool is the entry of a preset that tells where, for
+ * example in {@code spec.instances}. A stored generated policy takes its size from there.
  *
  * @param resource each such object of the namespace has a pool
  * @param parts a path in the object: each item there is a pool instead
@@ -39,7 +40,7 @@ public record Pool(
     }
 
     /**
-     * One pool of the cluster.
+     * A pool as one object in the cluster defines it, with its size and labels filled in.
      *
      * @param object the name of the resource
      */
@@ -53,7 +54,7 @@ public record Pool(
             return its.entrySet().containsAll(selector.entrySet());
         }
 
-        /** A pod of it, as far as the resource tells. */
+        /** Makes up a pending pod of this pool, as far as the resource tells. */
         public PodState pod(PresetResources.Kind kind, String namespace) {
             return PodState.pending(namespace, object)
                     .with(pod -> {
@@ -62,7 +63,7 @@ public record Pool(
                     });
         }
 
-        /** The labels of its pods, as far as they are known. */
+        /** The labels of the pool's pods, as far as they are known. */
         public Map<String, String> allLabels() {
             Map<String, String> all = new HashMap<>(labels);
             all.putAll(selector);
@@ -86,7 +87,9 @@ public record Pool(
         return pools;
     }
 
-    /** All that is read of an object, each as the paths that lead there. */
+    /**
+     * Returns each field that the pool reads of an object, as the chain of paths that leads there.
+     */
     public Stream<List<ValuePath>> ways() {
         return values.values().stream()
                 .map(ValuePath::of)

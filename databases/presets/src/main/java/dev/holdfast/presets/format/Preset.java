@@ -10,16 +10,22 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * How the pods of one database are recognised, and which policy is usual for them. It is data: a
- * YAML file that an administrator can add ({@link Presets}).
+ * The databases of one operator or chart all look alike: each Strimzi Kafka has the same labels,
+ * and keeps its replication factor in the same field. A preset describes that once, so that users
+ * need not write a policy for each database. It says how the pods of one database are recognised,
+ * and which policy is usual for them.
  *
- * @param name of the preset, unique; the policies' names begin with it
- * @param database what people call it
+ * <p>A preset is data: a YAML file that an administrator can add (see {@code Presets}). This record
+ * and the nested ones are its fields. A <em>member</em> is a pod of the database, and a
+ * <em>role</em> is a set of members with the same rules, such as the brokers.
+ *
+ * @param name the preset's unique name; the policies' names begin with it
+ * @param database what people call the software
  * @param each labels of the pods; each combination of their values is a database of its own
  * @param selector what the pods have besides, as in a policy
  * @param match what the pods have that no selector can ask for
  * @param resource where the operator keeps the database's settings
- * @param resources further ones, which sources and roles name
+ * @param resources further kinds of objects, which sources and roles name
  * @param values settings that expressions can name
  * @param roles the first of each name whose condition holds is taken
  * @param keepsData in place of roles: whether the general rules apply to the pods
@@ -27,12 +33,12 @@ import java.util.stream.Stream;
  * @param down members that are Ready and do not serve
  * @param out members that are down, and whose data the others have taken over
  * @param doubts what is wrong at the moment, so that no answer is yes
- * @param needs other databases that it does not work without
- * @param report how a reporter asks it
+ * @param needs other databases that the database does not work without
+ * @param report how a reporter asks the database
  * @param pools where the operator is told how many pods to make, if no one StatefulSet says it
  * @param budgets the PodDisruptionBudgets that its operator keeps
  * @param joins a condition on a pod: further pods of its StatefulSet join as copies, by themselves
- * @param promotion present if it gets a new primary through the API server
+ * @param promotion present if the database gets a new primary through the API server
  */
 public record Preset(
         String name,
@@ -101,8 +107,8 @@ public record Preset(
     /**
      * A setting with a name.
      *
-     * @param from the first that has a value counts
-     * @param mark whether roles can select pods by it, as by a label
+     * @param from the places to read; the first that has a value counts
+     * @param mark whether roles can select pods by the value, as by a label
      */
     public record Value(
             String name,
@@ -121,11 +127,11 @@ public record Preset(
      * @param forEach one of {@link Preset#resources}: there is such a role for each object
      * @param parts paths in these objects: there is such a role for each part instead
      * @param only chooses among very many objects
-     * @param when what it is for; absent: anything
+     * @param when the conditions under which the role applies; absent: always
      * @param sizeOf an earlier role whose members are counted in place of its own
      * @param serves a condition on a volume: its data is kept by this role
      * @param role the role as in a policy, with placeholders
-     * @param read what the cluster may say about it
+     * @param read the settings that the role takes from the cluster
      */
     public record PresetRole(
             @Schema.Default("\"\"") String assumed,
@@ -153,7 +159,8 @@ public record Preset(
     }
 
     /**
-     * The objects that stand for all others: one for each value of {@code per}.
+     * Limits {@code forEach} where there are very many objects, such as Kafka topics. One object
+     * for each value of {@code per} gets a role, and stands for the others.
      *
      * @param when a condition that objects must meet
      * @param least the object with the smallest number here is taken
@@ -161,7 +168,7 @@ public record Preset(
     public record Only(Expression when, Expression per, Expression least) {}
 
     /**
-     * What a role is for.
+     * The conditions under which a role applies.
      *
      * @param members how many members a replica group has; empty: any number
      * @param volumes how many volumes each member has; empty: any number
@@ -175,7 +182,7 @@ public record Preset(
     }
 
     /**
-     * Members that count as down.
+     * A sign by which a member counts as down although its pod is Ready.
      *
      * @param when a condition on each pod
      * @param because for people: what the pod says
@@ -186,7 +193,7 @@ public record Preset(
             Expression when, String because, @Schema.Default("false") boolean despiteReport) {}
 
     /**
-     * Something that may be wrong now.
+     * A sign of bad health, such as Elasticsearch's red status. While it holds, no answer is yes.
      *
      * @param members a condition on pods: only their roles are in doubt; absent: all
      * @param because for people: what the cluster says
@@ -196,7 +203,7 @@ public record Preset(
     /**
      * Another database that this one needs.
      *
-     * @param what for people
+     * @param what the needed database's name, for people
      * @param like a regular expression for a part of its policy's name, or of an image of it
      * @param when a condition; absent: always
      * @param at its hosts, as the database's settings name them
@@ -227,7 +234,7 @@ public record Preset(
      * What an operator does with its PodDisruptionBudgets.
      *
      * @param off for people: the setting that removes them
-     * @param lifts the first that fits a budget speaks for it
+     * @param lifts how the operator lifts budgets; the first entry that fits a budget counts
      */
     public record Budgets(Optional<String> off, List<Lift> lifts) {
         public Budgets {
@@ -242,7 +249,7 @@ public record Preset(
      * @param label a regular expression for one key of its selector
      * @param when a condition on the database
      * @param members a condition on the pod that the budget keeps
-     * @param needs all must hold
+     * @param needs what the operator waits for; all must hold
      * @param wholeNode whether the other pods of a node may go once the first has gone
      */
     public record Lift(
@@ -274,7 +281,7 @@ public record Preset(
             Optional<Expression> isolationCheck,
             Optional<String> operator) {}
 
-    /** The same with further values, after its own. */
+    /** Returns this preset with further values, after its own. */
     public Preset withValues(List<Value> more) {
         return new Preset(
                 name,
@@ -299,12 +306,12 @@ public record Preset(
                 promotion);
     }
 
-    /** Whether it tells what is wrong at the moment. */
+    /** Whether the preset has signs that tell what is wrong at the moment. */
     public boolean readsHealth() {
         return !down.isEmpty() || !doubts.isEmpty();
     }
 
-    /** The kinds of objects that it may read, besides ConfigMaps. */
+    /** The kinds of objects that the preset may read, besides ConfigMaps. */
     public Stream<PresetResources.Kind> kinds() {
         return Stream.of(
                         resource.stream(),
@@ -315,7 +322,7 @@ public record Preset(
                 .distinct();
     }
 
-    /** All places that it reads settings from. */
+    /** All places that the preset reads settings from. */
     public Stream<SettingSource> sources() {
         return Stream.concat(
                 values.stream().flatMap(value -> value.from().stream()),

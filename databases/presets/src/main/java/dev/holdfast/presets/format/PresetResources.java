@@ -8,10 +8,15 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The objects that presets read settings from: operators' resources, and ConfigMaps. */
+/**
+ * A database's settings often stand outside its pods, in an operator's resource or a ConfigMap.
+ * This interface gives presets these objects, whether they come from the API server or from files.
+ * It tells a kind without objects from a kind that could not be listed, because unread settings
+ * weaken an answer.
+ */
 @FunctionalInterface
 public interface PresetResources {
-    /** For a cluster of which none is known. */
+    /** Has no objects of any kind. */
     PresetResources NONE = (_, _) -> Optional.of(Map.of());
 
     /**
@@ -21,7 +26,10 @@ public interface PresetResources {
      */
     Optional<Map<String, Map<?, ?>>> in(Kind kind, String namespace);
 
-    /** The same where only the object of this name is needed. Others may be left out. */
+    /**
+     * Like {@link #in}, for a caller that needs only the object of this name. Others may be left
+     * out.
+     */
     default Optional<Map<String, Map<?, ?>>> including(Kind kind, String namespace, String name) {
         return in(kind, namespace);
     }
@@ -37,10 +45,10 @@ public interface PresetResources {
      * @param group empty for the core group
      */
     record Kind(String group, String kind, String plural) {
-        /** Settings of pods stand there. */
+        /** ConfigMaps, which have settings of pods. */
         public static final Kind CONFIG_MAP = new Kind("", "ConfigMap", "configmaps");
 
-        /** Its annotation may say what its data needs. */
+        /** Deployments, whose annotation may say what their data needs. */
         public static final Kind DEPLOYMENT = new Kind("apps", "Deployment", "deployments");
 
         /** As kubectl names it, for example {@code kafkas.kafka.strimzi.io}. */
@@ -49,7 +57,10 @@ public interface PresetResources {
         }
     }
 
-    /** These objects. One without a namespace is in {@code default}. */
+    /**
+     * Returns resources that consist of these objects. An object without a namespace is in {@code
+     * default}.
+     */
     static PresetResources of(Collection<? extends Map<?, ?>> objects) {
         Map<List<String>, SortedMap<String, Map<?, ?>>> all = new HashMap<>();
         for (Map<?, ?> object : objects) {
@@ -71,7 +82,10 @@ public interface PresetResources {
         return object.get(field) instanceof String text && !text.isEmpty() ? text : otherwise;
     }
 
-    /** These after others were applied, which take the place of those with their names. */
+    /**
+     * Returns these resources as they would be after applying others. An applied object replaces
+     * the one with its name.
+     */
     default PresetResources with(PresetResources applied) {
         return (kind, namespace) -> {
             Map<String, Map<?, ?>> more = applied.in(kind, namespace).orElse(Map.of());

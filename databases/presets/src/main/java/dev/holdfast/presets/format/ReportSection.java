@@ -8,10 +8,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The section {@code report} of a preset: which reporter asks the database, and how it gets in. All
- * its texts may have expressions in angle brackets.
+ * A reporter is a program that logs in to a database and asks which replicas are in sync. This
+ * record is the section {@code report} of a preset: which reporter asks the database, and where its
+ * port, certificates and login are found. All its texts may have expressions in angle brackets.
  *
- * @param values further ones. Unlike those of the preset, no dump has them
+ * @param values further named settings. Unlike the preset's own values, they are in no dump
  * @param when a condition on the members; absent: always
  * @param members a condition on each pod; absent: all
  * @param apart pods with different values of it get different reports
@@ -94,7 +95,7 @@ public record ReportSection(
             }
         }
 
-        /** All its texts that may have expressions. */
+        /** All texts of the place that may have expressions. */
         public Stream<String> texts() {
             return Stream.of(text, secret, configMap, key, env, envFile, envFrom, file)
                     .flatMap(Optional::stream);

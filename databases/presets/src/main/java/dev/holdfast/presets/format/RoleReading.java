@@ -5,11 +5,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Something about a role that the cluster may say.
+ * One entry of {@code read} in a preset's role: a setting that differs from one database to the
+ * next, such as Kafka's replication factor. It lists where the setting may stand, and what applies
+ * if it is not found.
  *
- * @param assumed for people: what is assumed where nothing says it
- * @param otherwise fields that the role has then
- * @param from the places that may say it; the first with an expected value counts
+ * @param assumed for people: what is assumed where no source has a value
+ * @param otherwise fields that the role has in that case
+ * @param from the places where the setting may stand; the first with an expected value counts
  */
 public record RoleReading(
         @Schema.Default("\"\"") String assumed,

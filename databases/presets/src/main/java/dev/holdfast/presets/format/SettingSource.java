@@ -8,19 +8,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One place where a setting may stand. It has one of {@code path}, {@code env}, {@code argument},
- * {@code file}, {@code label}, {@code annotation}, {@code image} and {@code value}, or only {@code
- * when}.
+ * A database's setting, such as its replication factor, may stand in the operator's resource, in a
+ * variable or in a mounted file. A source is the entry of a preset that names one such place. It
+ * has one of {@code path}, {@code env}, {@code argument}, {@code file}, {@code label}, {@code
+ * annotation}, {@code image} and {@code value}, or only {@code when}.
  *
- * @param when a condition without which it says nothing
- * @param path to a field of a resource, as in a profile of a storage system
+ * @param when a condition without which the source gives no value
+ * @param path the path to a field of a resource, as in a profile of a storage system
  * @param resource one of {@link Preset#resources}, or {@link #ITEM}; absent: {@link
  *     Preset#resource}
  * @param env a variable of the pods
  * @param argument a regular expression on the command and arguments, with a space between each two
  * @param file a regular expression for a key of the ConfigMaps that the pods mount
  * @param image a regular expression on the image with its tag
- * @param value computes it from other values; with {@code take}, for each pod
+ * @param value computes the setting from other values; with {@code take}, for each pod
  * @param of labels of other pods in the namespace, which are read in place of the members
  * @param find a regular expression whose first group is the value, where the field holds a whole
  *     configuration file or has a prefix
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
  * @param unset the value where the place was read and does not have the setting
  * @param says for people: what the value means
  * @param assumed for people: what is assumed even so
- * @param role fields that the role has then
+ * @param role fields that the role gets if the source has a value
  */
 public record SettingSource(
         Optional<Expression> when,
@@ -51,7 +52,10 @@ public record SettingSource(
         @Schema.Default("\"\"") String assumed,
         @Schema.Free Map<String, Object> role) {
 
-    /** As a resource: what a role of {@code forEach} is made for. */
+    /**
+     * The value of {@code resource} that means the object or part which a role of {@code forEach}
+     * is made for.
+     */
     public static final String ITEM = "item";
 
     private static final Pattern NUMBER = Pattern.compile("[1-9][0-9]{0,2}");
@@ -90,23 +94,26 @@ public record SettingSource(
         All
     }
 
-    /** Whether it computes a value for each pod. */
+    /** Whether the source computes a value for each pod. */
     public boolean isComputedForPods() {
         return value.isPresent() && take.isPresent();
     }
 
-    /** Whether it is read from the pods or from what they mount. */
+    /** Whether the setting is read from the pods or from what they mount. */
     public boolean isOfPods() {
         return Stream.of(env, argument, file, label, annotation, image)
                 .anyMatch(Optional::isPresent);
     }
 
-    /** Whether it is how the members are set up, rather than what they are or report. */
+    /** Whether the source tells how the members are set up, rather than what they are or report. */
     public boolean isConfiguration() {
         return env.isPresent() || argument.isPresent() || file.isPresent();
     }
 
-    /** Whether a role takes this value. What is read must be a small number, unless it says so. */
+    /**
+     * Whether a role accepts this value. Unless {@code is} says otherwise, a value that is read
+     * from the cluster must be a number from 1 to 999.
+     */
     public boolean counts(String text) {
         return is.map(pattern -> pattern.matcher(text).matches())
                 .orElseGet(() -> (path.isEmpty() && !isOfPods()) || NUMBER.matcher(text).matches());

@@ -2,7 +2,11 @@ package dev.holdfast.presets.format;
 
 import java.util.List;
 
-/** What one pod or object has in the place of a {@link SettingSource}. */
+/**
+ * What was found when one pod or object was asked for a setting, at the place that a {@link
+ * SettingSource} names. A setting that is absent differs from a place that could not be read: only
+ * in the first case does the database's default apply.
+ */
 public sealed interface SourceValue {
     /**
      * The place was read.
@@ -13,7 +17,7 @@ public sealed interface SourceValue {
     record Read(String origin, List<String> texts) implements SourceValue {}
 
     /**
-     * It was not.
+     * The place could not be read.
      *
      * @param cause a sentence
      * @param withheld whether the place is there and could not be read, so that it may overrule

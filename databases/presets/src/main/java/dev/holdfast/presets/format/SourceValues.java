@@ -8,14 +8,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Makes the value of a {@link SettingSource} from the texts that stand in its place. */
+/**
+ * A setting may stand in several pods or objects, or inside a whole configuration file. This class
+ * makes the value of a {@link SettingSource} from the texts that were read: it applies {@code
+ * find}, the default {@code unset}, and {@code take}.
+ */
 public final class SourceValues {
     private static final Pattern NUMBER = Pattern.compile("0|-?[1-9][0-9]{0,17}");
     private static final Pattern UNPRINTABLE = Pattern.compile("[^\\p{Graph}]+");
 
     private SourceValues() {}
 
-    /** The different values; several where pods or objects disagree. */
+    /** Returns the distinct values of a source; several where pods or objects disagree. */
     public static List<String> taken(SettingSource source, List<SourceValue.Read> read) {
         List<String> all = new ArrayList<>();
         for (SourceValue.Read one : read) {
@@ -42,7 +46,10 @@ public final class SourceValues {
         };
     }
 
-    /** With {@code take} every match counts, else the first. */
+    /**
+     * Returns the values that the source's {@code find} matches in a text, or the whole text
+     * without {@code find}. With {@code take} every match counts, else the first.
+     */
     public static Stream<String> found(SettingSource source, String text) {
         Stream<String> found = Stream.of(text);
         if (source.find().isPresent()) {
@@ -55,12 +62,15 @@ public final class SourceValues {
         return found.filter(value -> !value.isEmpty()).map(SourceValues::printable);
     }
 
-    /** Whoever wrote it shall write neither to a terminal nor into a printed policy. */
+    /**
+     * Replaces each run of characters other than visible ASCII with a space. Whoever wrote a
+     * setting must not be able to control a terminal, or add lines to a printed policy.
+     */
     public static String printable(String text) {
         return UNPRINTABLE.matcher(text).replaceAll(" ");
     }
 
-    /** As expressions take it: a number, or else the text. */
+    /** Returns a value as expressions take it: as a number if it is one, or else as text. */
     public static Object typed(String value) {
         return NUMBER.matcher(value).matches() ? Long.valueOf(value) : value;
     }

@@ -14,16 +14,21 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Narrows the selectors of one namespace so that no pod can match two of them. They select
- * different pods already, but without the cluster nobody can see that.
+ * Two generated policies of one namespace select different pods today, but their selectors may
+ * still allow a pod that matches both. A check that sees only the policies, and not the cluster,
+ * cannot rule out an overlap. This class adds {@code DoesNotExist} or {@code NotIn} requirements,
+ * where labels allow it, so that no pod can match two of the selectors.
  */
 final class DisjointSelectors {
-    /** A selector may have 64 requirements. */
+    /** A selector with so many requirements gets no more. The limit of a policy is 64. */
     private static final int MOST = 48;
 
     private DisjointSelectors() {}
 
-    /** Of two drafts the later one is narrowed, where that is possible. */
+    /**
+     * Narrows the later draft of each overlapping pair, or else the earlier one, where that is
+     * possible.
+     */
     static void narrow(List<PolicyDraft> drafts) {
         Map<String, List<PolicyDraft>> earlier = new HashMap<>();
         for (PolicyDraft draft : drafts) {
@@ -41,13 +46,17 @@ final class DisjointSelectors {
         }
     }
 
-    /** What all pods of a draft meet, and no pod that the other can select. */
+    /**
+     * Finds a requirement that all pods of {@code draft} meet, and no pod that {@code other} can
+     * select.
+     */
     private static Optional<Map<String, Object>> against(PolicyDraft draft, PolicyDraft other) {
         if (draft.selector().matchExpressions().size() >= MOST) {
             return Optional.empty();
         }
         Map<String, Set<String>> asked = asked(other.selector());
-        // The lack of a key also tells it from the other databases of that operator.
+        // DoesNotExist is tried first, because it also excludes the other databases of the same
+        // operator.
         return asked.keySet().stream()
                 .filter(key -> draft.valuesOf(key).isEmpty())
                 .map(key -> SelectorSearch.requirement(key, "DoesNotExist", Set.of()))
@@ -64,7 +73,10 @@ final class DisjointSelectors {
                                 .findFirst());
     }
 
-    /** The labels that a selector asks for, with their values; none where any will do. */
+    /**
+     * Returns the labels that a selector requires, each with its allowed values. No values means
+     * that any will do.
+     */
     private static Map<String, Set<String>> asked(LabelSelector selector) {
         Map<String, Set<String>> asked = new TreeMap<>();
         for (LabelSelector.Requirement requirement : selector.matchExpressions()) {

@@ -21,8 +21,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A generated role on its way into a file. It is changed until a policy may have it, but never so
- * that it says yes more often. Comments tell each change.
+ * A role, the rules for one set of a database's members, cannot always be stored as its preset made
+ * it. It may select pods by a label that a failover moves, or have a zone goal in a cluster without
+ * zones.
+ *
+ * <p>This class changes one role of a {@link PolicyDraft} until a stored policy may have it, but
+ * never so that it answers yes more often. It collects the YAML comments that explain the changes.
  */
 final class DraftRole {
     private static final Goal ZONE =
@@ -44,7 +48,12 @@ final class DraftRole {
         comments.add(basis);
     }
 
-    /** The role of a workload of which only the size is known. A majority is the careful choice. */
+    /**
+     * Makes a role for the user to complete, for a workload of which only the size is known. A
+     * majority is the careful choice of quorum.
+     *
+     * @param general the role that the general rules made
+     */
     static DraftRole skeleton(Map<?, ?> general) {
         WrittenRole role = new WrittenRole(general);
         boolean guessed = role.uncertainty().isPresent() && role.hasQuorum();
@@ -68,7 +77,11 @@ final class DraftRole {
         return role.tree();
     }
 
-    /** What holds for any so many members also holds for those that have such a label now. */
+    /**
+     * Removes a selector that uses a label which changes at a failover. The role then says that any
+     * members, as many as before, may have it. What holds for any such set also holds for the
+     * members that have the label now, so a yes stays true.
+     */
     void withoutChangingLabels(RoleMembers members) {
         if (members.role().selector().orElse(LabelSelector.EVERYTHING).keys().stream()
                 .noneMatch(LabelSyntax::changes)) {
@@ -88,7 +101,11 @@ final class DraftRole {
                         .formatted(factor));
     }
 
-    /** Of several groups the smallest can lose the fewest. Below 3 it only lacks members now. */
+    /**
+     * Returns the factor to use in place of the replica groups. The smallest group can lose the
+     * fewest members, so its size counts. A group of fewer than 3 is taken to lack members only for
+     * now.
+     */
     private static int smallestGroup(RoleMembers members) {
         List<Integer> sizes = new ArrayList<>();
         members.groups().forEach(group -> sizes.add(members.membersOf(group).size()));
@@ -96,7 +113,7 @@ final class DraftRole {
         return sizes.size() < 2 ? factor : Math.min(factor, Math.max(3, Collections.min(sizes)));
     }
 
-    /** Makes its yes unknown, until the database that it needs has a policy. */
+    /** Turns the role's yes into unknown, because a database that this one needs has no policy. */
     void doubtYes(String because) {
         Uncertainty doubt = new Uncertainty(Uncertainty.As.BestCase, because);
         if (role.uncertainty().isEmpty()) {
@@ -105,7 +122,7 @@ final class DraftRole {
         role.set(role.uncertainty().map(own -> own.and(doubt)).orElse(doubt));
     }
 
-    /** Keeps it from being enforced with its policy. */
+    /** Makes the role only warn, even if its policy is enforced. */
     void onlyWarn(String because) {
         role.set(Enforcement.Warn);
         comments.add("Not enforced, because " + because + ".");
@@ -119,7 +136,10 @@ final class DraftRole {
         }
     }
 
-    /** Fixes what the findings of its policy say about its goals. */
+    /**
+     * Changes the goals as the policy's findings require. A goal that no placement can hold gets
+     * {@code mayFail}, and a missing zone goal is added.
+     */
     void fix(List<PolicyFinding> findings) {
         List<Goal> goals = goals();
         for (int i = 0; i < goals.size(); i++) {
@@ -164,7 +184,7 @@ final class DraftRole {
         return finding.path().startsWith(path);
     }
 
-    /** Writes it, with the findings of its policy that are left. */
+    /** Writes the role as YAML, below its comments and the findings about it that are left. */
     void write(YamlText text, List<PolicyFinding> findings) {
         comments.forEach(comment -> text.comment("  ", comment));
         findings.stream()
@@ -173,7 +193,7 @@ final class DraftRole {
         text.item("  ", role.tree());
     }
 
-    /** For a finding that only the reader can fix. */
+    /** Returns the comment for a finding that only the user can fix. */
     static String advice(PolicyFinding finding, String field) {
         return finding.severity() == Severity.Refused
                 ? "Change this first: %s %s".formatted(field, finding.message())

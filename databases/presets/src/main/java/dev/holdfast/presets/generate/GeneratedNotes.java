@@ -20,56 +20,83 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Makes the notes on the leader's policies of one namespace, and checks those of stored ones. */
+/**
+ * In a protected namespace, Holdfast's leader stores a policy for each database. Later the
+ * database's pods may be gone, or Holdfast may lose the permission to list the operator's resource.
+ * The policy's spec does not tell whether the database was deleted or is only out of sight, and a
+ * wrong guess would delete a policy that is still needed.
+ *
+ * <p>So each generated policy carries notes in its annotations, a {@link GeneratedState}: which
+ * objects own the pods, what could not be listed, and what was assumed. This class makes the notes
+ * for a new draft, and compares the notes of a stored policy with the cluster.
+ *
+ * @param steadyState the namespace as it would be if all wanted pods ran
+ */
 record GeneratedNotes(
         ClusterView view,
         String namespace,
-        SteadyState lasting,
+        SteadyState steadyState,
         List<Preset> presets,
         PresetResources resources) {
 
+    /**
+     * Makes the notes for a draft. The owners are the objects whose specs count its members, and
+     * the operator's resource for the database, such as a Strimzi {@code Kafka}.
+     */
     GeneratedState of(PolicyDraft draft) {
-        Databases.Known known = draft.database();
+        Databases.Known source = draft.database();
 
         Set<String> owners = new TreeSet<>();
         draft.members()
                 .forEach(pod ->
-                        lasting.wanted().ownerOf(pod).map(Object::toString).ifPresent(owners::add));
+                        steadyState
+                                .wanted()
+                                .ownerOf(pod)
+                                .map(Object::toString)
+                                .ifPresent(owners::add));
         Optional<RecognisedDatabase> database =
                 draft.members().stream()
                         .findFirst()
-                        .filter(_ -> known.origin() == Databases.Origin.PRESET)
-                        .flatMap(lasting::databaseOf);
+                        .filter(_ -> source.origin() == Databases.Origin.PRESET)
+                        .flatMap(steadyState::databaseOf);
         database.ifPresent(its -> ownResources(its).forEach(owners::add));
         return new GeneratedState(
-                known.database(),
-                known.basis().assumed(),
+                source.database(),
+                source.basis().assumed(),
                 draft.policy().spec().roles().stream()
                         .map(Role::name)
-                        .filter(role -> known.evidence(role) == Evidence.ASSUMED)
+                        .filter(role -> source.evidence(role) == Evidence.ASSUMED)
                         .toList(),
                 draft.guess(),
                 List.copyOf(owners),
-                unread(kinds(database, draft.members())));
+                unlistable(kinds(database, draft.members())));
     }
 
-    /** What a stored policy was made from, and cannot be read now. */
+    /**
+     * Returns the resources that a stored policy was made from, and that cannot be listed any more.
+     * Resources that the notes already name as unread are left out.
+     *
+     * @param pods the pods that the policy selects; without any, only the kinds of its owners count
+     */
     List<String> unreadNow(DataPlacementPolicy stored, List<PodState> pods) {
-        GeneratedState kept = stored.kept().orElseThrow();
+        GeneratedState notes = stored.kept().orElseThrow();
         Stream<PresetResources.Kind> ofOwners =
-                kept.owners().stream().flatMap(owner -> kindOf(owner).stream());
+                notes.owners().stream().flatMap(owner -> kindOf(owner).stream());
         Stream<PresetResources.Kind> ofSettings =
                 pods.isEmpty()
                         ? Stream.empty()
                         : presets.stream()
-                                .filter(preset -> preset.database().equals(kept.database()))
+                                .filter(preset -> preset.database().equals(notes.database()))
                                 .flatMap(GeneratedNotes::kinds);
-        return unread(Stream.concat(ofOwners, ofSettings)).stream()
-                .filter(resource -> !kept.unread().contains(resource))
+        return unlistable(Stream.concat(ofOwners, ofSettings)).stream()
+                .filter(resource -> !notes.unread().contains(resource))
                 .toList();
     }
 
-    /** Whether something is left that may make pods for a stored policy again. */
+    /**
+     * Whether a StatefulSet or a noted owner still exists, and so may make pods for a stored policy
+     * again.
+     */
     boolean hasOwner(DataPlacementPolicy stored) {
         return !view.statefulSets(namespace, stored.spec().selector()).isEmpty()
                 || stored.kept().orElseThrow().owners().stream().anyMatch(this::exists);
@@ -82,7 +109,10 @@ record GeneratedNotes(
                 .isPresent();
     }
 
-    /** Empty for a StatefulSet, which the view has. */
+    /**
+     * Returns the kind of an owner that is noted as {@code resource/name}. Empty for a StatefulSet,
+     * which is looked up in the view instead.
+     */
     private Optional<PresetResources.Kind> kindOf(String owner) {
         return Stream.concat(
                         Stream.of(PresetResources.Kind.DEPLOYMENT),
@@ -91,6 +121,7 @@ record GeneratedNotes(
                 .findFirst();
     }
 
+    /** Returns the operator's resources for a database, each as {@code resource/name}. */
     private Stream<String> ownResources(RecognisedDatabase database) {
         DatabaseSettings settings = new DatabaseSettings(view, resources, database);
         return database.preset().resource().stream()
@@ -108,6 +139,7 @@ record GeneratedNotes(
                         .filter(_ -> pods.stream().anyMatch(Workload::isOfDeployment)));
     }
 
+    /** Returns the kinds that a preset reads. Files and variables of pods may need ConfigMaps. */
     private static Stream<PresetResources.Kind> kinds(Preset preset) {
         boolean ofPods =
                 preset.sources().anyMatch(it -> it.file().isPresent() || it.env().isPresent());
@@ -115,7 +147,7 @@ record GeneratedNotes(
                 preset.kinds(), Stream.of(PresetResources.Kind.CONFIG_MAP).filter(_ -> ofPods));
     }
 
-    private List<String> unread(Stream<PresetResources.Kind> kinds) {
+    private List<String> unlistable(Stream<PresetResources.Kind> kinds) {
         return kinds.distinct()
                 .filter(kind -> resources.in(kind, namespace).isEmpty())
                 .map(PresetResources.Kind::resource)

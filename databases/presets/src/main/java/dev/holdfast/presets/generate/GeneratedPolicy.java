@@ -11,15 +11,21 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A policy as the leader is to store it.
+ * A policy that Holdfast generated for a database, in the form in which the leader is to store it.
+ * Either the spec is new, or the stored spec stays and only its enforcement and annotations may
+ * change.
  *
- * @param spec as {@code init} prints it; empty where the stored one stays, but for its enforcement
+ * @param spec the new spec as {@code holdfast init} prints it; empty where the stored spec stays,
+ *     except for its enforcement
  */
 public record GeneratedPolicy(DataPlacementPolicy policy, Optional<Map<String, Object>> spec) {
-    /** A stored policy as it is, which only follows the namespace's enforcement. */
+    /**
+     * Keeps a stored policy as it is, except that it takes the namespace's enforcement. A policy
+     * that rests on a guess only warns.
+     */
     static GeneratedPolicy held(DataPlacementPolicy stored, Enforcement wanted) {
         GeneratedState kept = stored.kept().orElseThrow();
-        // One that was made under Warn does not say yet which of its roles must only warn.
+        // A policy that was made under Warn does not say yet which of its roles must only warn.
         boolean guesses =
                 kept.guess().isPresent()
                         || stored.spec().roles().stream()
@@ -38,12 +44,17 @@ public record GeneratedPolicy(DataPlacementPolicy policy, Optional<Map<String, O
                 Optional.empty());
     }
 
-    /** What the leader notes on it. */
+    /**
+     * Returns the leader's notes on the policy: its owners, its assumptions, and what was not read.
+     */
     public GeneratedState kept() {
         return policy.kept().orElseThrow();
     }
 
-    /** Why it, or a role of it, only warns where policies are enforced, as a clause for people. */
+    /**
+     * Why the policy, or one of its roles, only warns even under {@code Enforce}, as a clause for
+     * people.
+     */
     public Optional<String> guess() {
         return kept().guess()
                 .or(() ->
@@ -53,12 +64,15 @@ public record GeneratedPolicy(DataPlacementPolicy policy, Optional<Map<String, O
                                 .map(Guesses::ofRole));
     }
 
-    /** Its annotations. */
+    /** Returns the annotations to store with the policy. */
     public Map<String, String> annotations() {
         return GeneratedMetadata.annotations(policy, kept());
     }
 
-    /** Whether a stored policy says the same. */
+    /**
+     * Whether a stored policy already has this spec and these notes, so that nothing needs to be
+     * written.
+     */
     public boolean isStoredAs(DataPlacementPolicy stored) {
         return policy.spec().equals(stored.spec())
                 && policy.kept().equals(stored.kept())

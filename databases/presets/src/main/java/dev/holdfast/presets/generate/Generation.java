@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The policies that the leader is to keep in one namespace. It looks at nothing else of the
- * cluster, except for how many nodes and zones there are.
+ * In a namespace with the label {@code holdfast.dev/protect}, Holdfast's leader keeps a policy for
+ * each database that it knows. This record says what should become of each such policy in one
+ * namespace, and which workloads get none. Of the rest of the cluster, it depends only on how many
+ * nodes and zones there are.
  *
- * @param policies those that are to go come first
+ * @param policies the outcome for each policy; policies that are to be deleted come first
  */
 public record Generation(List<Outcome> policies, List<LeftOut> leftOut) {
     public Generation {
@@ -22,11 +24,13 @@ public record Generation(List<Outcome> policies, List<LeftOut> leftOut) {
     }
 
     /**
-     * What becomes of one policy. An empty policy is none.
+     * What becomes of one policy. An empty {@code Optional} means that the policy does not, or
+     * should not, exist.
      *
-     * @param now what it is to be at once
-     * @param later what it is to be if the namespace stays as it is for a while
-     * @param unread the resources without which it does not follow its database any more
+     * @param now what the policy is to be at once
+     * @param later what the policy is to be if the namespace stays as it is for a while
+     * @param unread the resources that cannot be listed any more, so that the policy has stopped
+     *     following its database
      */
     public record Outcome(
             String name,
@@ -36,14 +40,18 @@ public record Generation(List<Outcome> policies, List<LeftOut> leftOut) {
             List<String> unread) {}
 
     /**
-     * Something that keeps data, and gets no policy.
+     * A workload that keeps data, and gets no policy.
      *
      * @param pod one of its pods
-     * @param why for people, with what to do
+     * @param why the cause and what to do, for people
      */
     public record LeftOut(String name, PodState pod, String why) {}
 
-    /** For a namespace that is not {@linkplain ClusterView#isHalfRead half read}. */
+    /**
+     * Decides about the policies of a namespace, which must not be {@linkplain
+     * ClusterView#isHalfRead half read}. If it is not protected, all its generated policies are to
+     * be deleted.
+     */
     public static Generation of(
             ClusterView view, String namespace, List<Preset> presets, PresetResources resources) {
         Optional<Enforcement> wanted = view.protection(namespace);

@@ -23,14 +23,17 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Policies for the databases for which nobody wrote one, with what they assume, for {@code kubectl
- * apply}. Each list has keys, {@code namespace/name}.
+ * The output of {@code holdfast init}. A user whose databases have no written policies gets them as
+ * YAML for {@code kubectl apply}, with comments on what they assume. A policy that needs the user's
+ * work first is commented out. Each list names policies as {@code namespace/name}.
  *
- * @param text one YAML document for each; those in comments come last
- * @param policies those that can be applied as they are
- * @param skeletons those in comments, because only the general rules judge their workloads
- * @param unselectable those in comments, because no label tells their pods from others
- * @param guesses those that were to be enforced, and only warn because they rest on a guess
+ * @param text one YAML document for each policy; the commented-out ones come last
+ * @param policies the policies that can be applied as they are
+ * @param skeletons the policies that are commented out because no preset or annotation describes
+ *     their workloads, so that only the general rules judge them
+ * @param unselectable the policies that are commented out because no label tells their pods from
+ *     others
+ * @param guesses the policies that were to be enforced, and only warn because they rest on a guess
  */
 public record Init(
         String text,
@@ -46,8 +49,9 @@ public record Init(
     }
 
     /**
-     * For the databases of a cluster whose keys are shown. Where the leader keeps policies, these
-     * are made as it makes them, have their names, and stay enforced.
+     * Makes the policies for the databases whose keys {@code shown} accepts. Where Holdfast's
+     * leader already keeps generated policies, the printed ones are made in the same way, take
+     * their names, and stay enforced.
      */
     public static Init of(
             ClusterView given,
@@ -110,6 +114,9 @@ public record Init(
                 : GeneratedPolicy.held(stored, enforcement).policy();
     }
 
+    /**
+     * Removes a namespace's pods and generated policies, to make room for its {@link SteadyState}.
+     */
     private static ClusterView without(ClusterView view, String namespace) {
         ClusterView without =
                 view.applyEach(
@@ -119,7 +126,10 @@ public record Init(
                 view.pods(namespace), pod -> new Change.PodGone(namespace, pod.name()));
     }
 
-    /** The claim of a missing pod would count once more. It is named after the owner. */
+    /**
+     * Removes the unused claims that are named after a missing pod's owner. The pod is about to be
+     * added to the view, and its claim would count as one more member.
+     */
     private static ClusterView withoutIdleClaims(ClusterView view, PodState missing) {
         ClusterView without = view;
         for (ClaimState claim : view.idleClaims(missing.namespace())) {
@@ -131,7 +141,8 @@ public record Init(
     }
 
     private static void fix(List<PolicyDraft> drafts, ClusterView judged) {
-        // The judged policies have the doubts of the moment, which would hide findings.
+        // The policies in the judged view are marked uncertain for causes of the moment, which
+        // would hide findings. So the drafts replace them.
         ClusterView view = judged.applyEach(drafts, draft -> new Change.PolicyPut(draft.policy()));
         for (PolicyDraft draft : drafts) {
             draft.fix(view);

@@ -28,8 +28,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Which new pods may get a policy from a preset or from their annotation. It looks at one pod and
- * its StatefulSet, so a yes is no promise: {@link Databases} decides. For any thread.
+ * A disk stays where it is made, so the first pods of a new database should wait until its
+ * generated policy is in force. The admission webhook must pick these pods at their creation, when
+ * it knows only the pod and its StatefulSet.
+ *
+ * <p>This class tells which new pods may get a policy from a preset, the description of an
+ * operator's or a chart's databases, or from their annotation. A yes is no promise: {@link
+ * dev.holdfast.presets.discovery.Databases} decides. It is thread-safe.
  */
 public final class NewPods {
 
@@ -44,13 +49,13 @@ public final class NewPods {
     private final List<Preset> presets;
 
     /**
-     * What the pods of a preset have, whichever database they belong to.
+     * The labels and the image that all pods of a preset have, whichever database they belong to.
      *
      * @param image a part of the name of one container's image
      */
     public record Looks(LabelSelector labels, Optional<String> image) {}
 
-    /** By these presets. The first that knows a pod speaks for it. */
+    /** The order of the presets matters: a pod belongs to the first that recognises it. */
     public NewPods(List<Preset> presets) {
         this.presets = List.copyOf(presets);
     }
@@ -58,8 +63,8 @@ public final class NewPods {
     /**
      * Whether the pod may be a member of a database, or fills the volume of one.
      *
-     * @param pod with its software
-     * @param owner its StatefulSet
+     * @param pod the pod, with the images and settings of its containers
+     * @param owner the pod's StatefulSet
      */
     public boolean mayGetPolicy(PodState pod, Optional<StatefulSetState> owner) {
         if (pod.isOwnedBy("Job")) {
@@ -81,8 +86,8 @@ public final class NewPods {
     }
 
     /**
-     * Selects the pods that probably hold the same data as a pod that {@link #mayGetPolicy}: those
-     * of its StatefulSet, or else those of its database.
+     * Selects the pods that probably hold the same data as a pod that {@link #mayGetPolicy}: the
+     * pods of its StatefulSet, or else of its database.
      */
     public Optional<LabelSelector> peers(PodState pod, Optional<StatefulSetState> owner) {
         if (owner.isPresent() && owner.get().replicas() > 1) {
@@ -103,7 +108,10 @@ public final class NewPods {
         return ClusterView.of(owner.<Change>map(Change.StatefulSetPut::new).stream().toList());
     }
 
-    /** One of these fits each member that has neither a StatefulSet nor the annotation. */
+    /**
+     * Returns descriptions of pods. Each member that has neither a StatefulSet nor the annotation
+     * {@code holdfast.dev/data} fits one of them.
+     */
     public List<Looks> members() {
         return presets.stream()
                 .filter(preset -> !preset.roles().isEmpty() && !needsStatefulSet(preset))
@@ -117,7 +125,7 @@ public final class NewPods {
                 .toList();
     }
 
-    /** One of these selects each pod of a Job that fills a member's volume. */
+    /** Returns selectors that together match each pod of a Job that fills a member's volume. */
     public List<LabelSelector> initializers() {
         return presets.stream().flatMap(NewPods::initializers).distinct().toList();
     }
@@ -142,7 +150,10 @@ public final class NewPods {
         return preset.each().stream().collect(Collectors.toMap(Function.identity(), _ -> ANY));
     }
 
-    /** Where a value differs from one database to the next, the label only has to be there. */
+    /**
+     * Makes a selector for all databases of a preset. A label whose value differs from one database
+     * to the next only has to exist.
+     */
     private static LabelSelector widened(Map<String, Object> tree) {
         LabelSelector selector = PolicyTree.decodedSelector(tree);
         Map<String, String> fixed = new HashMap<>(selector.matchLabels());

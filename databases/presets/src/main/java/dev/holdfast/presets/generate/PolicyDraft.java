@@ -40,7 +40,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A generated policy on its way into the file of {@link Init}, or into the cluster. */
+/**
+ * {@link Databases} makes a policy for each database that has none, but only to answer one
+ * question. A policy that {@link Init} prints or the leader stores must also pass the checks for
+ * written policies, and must not be enforced where it rests on a guess.
+ *
+ * <p>A draft is one such policy while it is being adapted. Callers first {@link #fix} it, then
+ * {@link #enforce} it, and then take its {@link #text} or {@link #policy}.
+ */
 final class PolicyDraft {
     private static final Pattern NAME = Pattern.compile("[a-z0-9][-a-z0-9./]*");
 
@@ -87,7 +94,10 @@ final class PolicyDraft {
         }
     }
 
-    /** A yes would rest on a database that the file has only in comments. */
+    /**
+     * Turns each role's yes into unknown if the database needs another one whose policy cannot be
+     * applied, and so is only printed in comments.
+     */
     private void doubtUnjudgedNeed() {
         for (DatabaseNeed need : databases.needs(generated.key())) {
             Databases.@Nullable Known needed = databases.known().get(need.policy());
@@ -112,11 +122,14 @@ final class PolicyDraft {
         name = other;
     }
 
-    /** Takes the place of a policy that the leader keeps. */
+    /**
+     * Makes this draft the next version of a stored generated policy. It takes that policy's name,
+     * and its selector if both select the same pods.
+     */
     void follow(DataPlacementPolicy policy) {
         stored = Optional.of(policy);
         name = policy.name();
-        // Other workloads come and go, and with them what the selector would exclude.
+        // A new selector would change whenever a workload that it has to exclude comes or goes.
         LabelSelector its = policy.spec().selector();
         if (databases.view().pods(namespace()).stream()
                 .allMatch(pod -> its.matches(pod.labels()) == selector.matches(pod.labels()))) {
@@ -133,7 +146,7 @@ final class PolicyDraft {
         return database;
     }
 
-    /** Its pods that have a role, sorted by name. */
+    /** Returns the selected pods that have a role, sorted by name. */
     List<PodState> members() {
         return members;
     }
@@ -155,12 +168,15 @@ final class PolicyDraft {
         return selector;
     }
 
-    /** Whether only the general rules judge its workload. */
+    /**
+     * Whether no preset or annotation describes the workload, so that the draft is only a skeleton
+     * for the user to complete.
+     */
     boolean isSkeleton() {
         return database.origin() == Databases.Origin.GENERAL;
     }
 
-    /** Whether it can be applied as it is. */
+    /** Whether the policy can be applied as it is. */
     boolean isReady() {
         return !isSkeleton() && !lacksLabel();
     }
@@ -170,7 +186,11 @@ final class PolicyDraft {
         return hasMark(database.document()) || generated.spec().selector().matches(Map.of());
     }
 
-    /** A label may stand in a selector, and also name a replica group or a rack. */
+    /**
+     * Whether a policy's tree uses a label that exists only in the {@link JudgedView}. The whole
+     * tree is searched, because a label may stand in a selector, and also name a replica group or a
+     * rack.
+     */
     private static boolean hasMark(Object tree) {
         return switch (tree) {
             case Map<?, ?> map -> hasMark(map.keySet()) || hasMark(map.values());
@@ -179,7 +199,10 @@ final class PolicyDraft {
         };
     }
 
-    /** The values of a label on its pods, and on those that its StatefulSets will make. */
+    /**
+     * Returns the values of a label on the selected pods, and on the pods that their StatefulSets
+     * will make.
+     */
     Set<String> valuesOf(String label) {
         return Stream.concat(
                         pods.stream().map(PodState::labels),
@@ -190,7 +213,7 @@ final class PolicyDraft {
                 .collect(Collectors.toSet());
     }
 
-    /** Adds a requirement to its selector. */
+    /** Adds a requirement to the policy's selector. */
     void require(Map<String, Object> requirement) {
         selectorTree = SelectorSearch.and(selectorTree, requirement);
         selector = PolicyTree.decodedSelector(selectorTree);
@@ -220,7 +243,10 @@ final class PolicyDraft {
         return spec;
     }
 
-    /** Changes it until this cluster takes it. Called once. */
+    /**
+     * Adapts the roles to this cluster, for example by dropping zone goals where no node has a
+     * zone, and keeps the findings that remain. Call it once.
+     */
     void fix(ClusterView view) {
         doubtUnjudgedNeed();
         withoutZones = view.topology(generated).nodesWithValue(0) == 0;
@@ -232,7 +258,10 @@ final class PolicyDraft {
         findings = found.isEmpty() ? found : findings(view);
     }
 
-    /** Gives the fixed policy this enforcement. A role that rests on a guess only warns. */
+    /**
+     * Sets the enforcement, after {@link #fix}. A role that rests on a guess only warns. If all
+     * roles do, the whole policy only warns.
+     */
     void enforce(Enforcement enforcement, WantedPods owners) {
         wanted = enforcement;
         DataPlacementPolicy policy = policy();
@@ -240,7 +269,7 @@ final class PolicyDraft {
         Set<Role> guessed = new LinkedHashSet<>();
         all.stream().filter(role -> role.uncertain().isPresent()).forEach(guessed::add);
         Optional<String> ofAll = Guesses.ofAllRoles(findings, members, owners);
-        // An annotation says that the data matters.
+        // A member without a disk may be a cache. But an annotation says that the data matters.
         if (ofAll.isEmpty() && database.origin() == Databases.Origin.PRESET) {
             guessed.addAll(Guesses.withoutDisk(policy, members, owners));
         }
@@ -253,16 +282,17 @@ final class PolicyDraft {
         }
     }
 
+    /** Why the whole policy must not be enforced, as a clause for people; empty if it may be. */
     Optional<String> guess() {
         return guess;
     }
 
-    /** Whether it was to be enforced, and is not. */
+    /** Whether the policy was to be enforced, and only warns because it rests on a guess. */
     boolean isHeldBack() {
         return wanted == Enforcement.Enforce && guess.isPresent();
     }
 
-    /** Why it is not {@linkplain #isReady ready}, and what to do. */
+    /** Why the draft is not {@linkplain #isReady ready}, and what to do. */
     String whyNot() {
         return isSkeleton()
                 ? "No preset says what its data needs. Set its annotation %s to majority, one-copy or none, or write a policy: holdfast init prints a skeleton."
@@ -270,7 +300,7 @@ final class PolicyDraft {
                 : "No label tells its pods, or their replica groups, apart. Label them and write a policy: holdfast init prints one in comments.";
     }
 
-    /** Its YAML document, once it is fixed. */
+    /** Returns the policy as a YAML document with comments. Call it after {@link #fix}. */
     String text() {
         YamlText text = new YamlText(!isReady());
         introduce(text);
@@ -337,7 +367,9 @@ final class PolicyDraft {
         }
     }
 
-    /** What would tell where its volumes are, for those on NFS and the like. */
+    /**
+     * Adds a comment on how to declare where the volumes are stored, if nothing tells, as with NFS.
+     */
     private void describeStorage(YamlText text) {
         List<DataVolume> volumes =
                 pods.stream()
@@ -360,7 +392,10 @@ final class PolicyDraft {
                 });
     }
 
-    /** The command; empty where a shell could misread a name, or there is no pod. */
+    /**
+     * Returns the {@code kubectl annotate} command for the workload; empty where a shell could
+     * misread a name, or there is no pod.
+     */
     private Optional<String> annotate() {
         Set<String> owners =
                 pods.stream()

@@ -14,11 +14,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The drafts for some databases. {@link Init} prints them, and the leader stores them. */
+/**
+ * {@code holdfast init} and the leader must arrive at the same policies, with the same names. This
+ * class has the steps that both share: it makes a {@link PolicyDraft} for each database without a
+ * policy, and matches the drafts with the generated policies that are already stored.
+ */
 final class PolicyDrafts {
     private PolicyDrafts() {}
 
-    /** Those that can be applied come first, and skeletons last. */
+    /**
+     * Makes the drafts for the policy keys that {@code shown} accepts. Drafts that can be applied
+     * come first, and skeletons last.
+     */
     static List<PolicyDraft> of(Databases databases, Predicate<String> shown) {
         List<PolicyDraft> all =
                 databases.known().keySet().stream()
@@ -33,10 +40,10 @@ final class PolicyDrafts {
     }
 
     /**
-     * Gives the drafts of one namespace the names of the policies that the leader keeps for their
-     * databases, and the others names that are free.
+     * Names the drafts of one namespace. A draft takes over the name of a stored generated policy
+     * that selects its pods. Each other draft gets a name that is free.
      *
-     * @return the leader's policies that no draft follows
+     * @return the stored generated policies that no draft has taken over
      */
     static List<DataPlacementPolicy> name(
             List<PolicyDraft> drafts, ClusterView view, String namespace) {

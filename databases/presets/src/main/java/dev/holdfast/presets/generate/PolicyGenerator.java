@@ -28,8 +28,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Makes a {@link Generation}. A policy follows its database at once, unless that would weaken it
- * for a cause that may pass.
+ * A generated policy must follow its database, for example when an etcd grows from 3 members to 5.
+ * But a database also looks smaller or less certain for a while during a rolling update, a restore
+ * or an outage. A policy that followed then would be weakened just when it is needed.
+ *
+ * <p>This class makes the {@link Generation} of one namespace. Each policy follows its database at
+ * once, unless that would weaken it for a cause that may pass. Then the stored policy is held as it
+ * is, or is changed only later.
  */
 final class PolicyGenerator {
     private final ClusterView view;
@@ -37,7 +42,7 @@ final class PolicyGenerator {
     private final Enforcement enforcement;
     private final List<Preset> presets;
     private final PresetResources resources;
-    private final SteadyState lasting;
+    private final SteadyState steadyState;
     private final GeneratedNotes notes;
 
     /** By the name of a stored policy: the workloads without claims that are its members now. */
@@ -54,20 +59,21 @@ final class PolicyGenerator {
         this.enforcement = enforcement;
         this.presets = presets;
         this.resources = resources;
-        this.lasting = new SteadyState(view, namespace, presets, resources);
-        // A stored policy leaves them out by its rules, also where no label could.
-        lasting.dropBystanders(resources);
-        this.notes = new GeneratedNotes(view, namespace, lasting, presets, resources);
+        this.steadyState = new SteadyState(view, namespace, presets, resources);
+        // Bystanders, such as exporters, only share a database's labels. A stored policy leaves
+        // them out by its rules, also where no label could.
+        steadyState.dropBystanders(resources);
+        this.notes = new GeneratedNotes(view, namespace, steadyState, presets, resources);
     }
 
     Generation generation() {
-        Databases databases = Databases.of(lasting.in(ClusterView.EMPTY), presets, resources);
+        Databases databases = Databases.of(steadyState.in(ClusterView.EMPTY), presets, resources);
         List<PolicyDraft> drafts = PolicyDrafts.of(databases, _ -> true);
         List<PolicyDraft> ready = drafts.stream().filter(PolicyDraft::isReady).toList();
         List<Outcome> outcomes = new ArrayList<>();
         PolicyDrafts.name(ready, view, namespace)
                 .forEach(stored -> outcomes.add(withoutDraft(stored, ready)));
-        ClusterView onNodes = ready.isEmpty() ? view : lasting.in(view.onlyNodes());
+        ClusterView onNodes = ready.isEmpty() ? view : steadyState.in(view.onlyNodes());
         ready.forEach(draft -> outcomes.add(of(draft, onNodes)));
         return new Generation(
                 outcomes,
@@ -84,9 +90,10 @@ final class PolicyGenerator {
                         .toList());
     }
 
+    /** Decides whether a draft replaces its stored policy now, later or not at all. */
     private Outcome of(PolicyDraft draft, ClusterView onNodes) {
         draft.fix(onNodes.apply(new Change.PolicyPut(draft.policy())));
-        draft.enforce(enforcement, lasting.wanted());
+        draft.enforce(enforcement, steadyState.wanted());
         GeneratedState kept = notes.of(draft);
         List<String> former =
                 formerClaims(
@@ -110,20 +117,21 @@ final class PolicyGenerator {
         List<String> unread = new ArrayList<>(kept.unread());
         unread.removeAll(stored.kept().orElseThrow().unread());
         boolean shrinks = shrinks(stored, next);
-        boolean counted = !Guesses.isSized(draft.members(), lasting.wanted());
+        boolean sizeIsPodCount = !Guesses.isSized(draft.members(), steadyState.wanted());
         if (!unread.isEmpty()
                 || awaitsOwners(stored)
                 || (shrinks && loses(stored))
-                || (shrinks && counted && hasIdleClaims(selector))) {
+                || (shrinks && sizeIsPodCount && hasIdleClaims(selector))) {
             return held(stored, unread);
         }
-        boolean doubts =
+        // Settings differ between pods during a rolling update, which can look like a guess.
+        boolean becomesGuess =
                 stored.kept().orElseThrow().guess().isEmpty()
-                        && (kept.guess().isPresent() || doubted(next) > doubted(stored));
-        if (doubts && isRolling(selector)) {
+                        && (kept.guess().isPresent() || guessedRoles(next) > guessedRoles(stored));
+        if (becomesGuess && isRolling(selector)) {
             return held(stored, List.of());
         }
-        if (doubts || (shrinks && counted)) {
+        if (becomesGuess || (shrinks && sizeIsPodCount)) {
             return later(stored, wanted);
         }
         if (onlyLosesGoals(stored, next) && !hasOutgrownItsGoals(stored, onNodes)) {
@@ -134,9 +142,13 @@ final class PolicyGenerator {
         return new Outcome(stored.name(), Optional.of(stored), wanted, wanted, List.of());
     }
 
+    /**
+     * Decides about a stored policy for which no database is found now. It is deleted if another
+     * policy has its pods or its database is gone, and held while the database may come back.
+     */
     private Outcome withoutDraft(DataPlacementPolicy stored, List<PolicyDraft> ready) {
         LabelSelector selector = stored.spec().selector();
-        List<PodState> pods = lasting.pods(selector);
+        List<PodState> pods = steadyState.pods(selector);
         if (view.policy(namespace, stored.name()) == null
                 || pods.stream().anyMatch(this::hasWrittenPolicy)
                 || ready.stream().anyMatch(draft -> draft.hasPodsOf(stored))) {
@@ -164,17 +176,22 @@ final class PolicyGenerator {
                 stored.name(), Optional.of(stored), Optional.empty(), Optional.empty(), List.of());
     }
 
+    /** The outcome in which a stored policy stays as it is. */
     private Outcome held(DataPlacementPolicy stored, List<String> unread) {
-        Optional<GeneratedPolicy> same = Optional.of(same(stored));
+        Optional<GeneratedPolicy> same = Optional.of(unchanged(stored));
         return new Outcome(stored.name(), Optional.of(stored), same, same, unread);
     }
 
+    /**
+     * The outcome in which a stored policy stays for now, and changes if the namespace stays as it
+     * is.
+     */
     private Outcome later(DataPlacementPolicy stored, Optional<GeneratedPolicy> then) {
-        Optional<GeneratedPolicy> same = Optional.of(same(stored));
+        Optional<GeneratedPolicy> same = Optional.of(unchanged(stored));
         return new Outcome(stored.name(), Optional.of(stored), same, then, List.of());
     }
 
-    private GeneratedPolicy same(DataPlacementPolicy stored) {
+    private GeneratedPolicy unchanged(DataPlacementPolicy stored) {
         return GeneratedPolicy.held(
                 stored.with(stored.rules().admitting(joined.getOrDefault(stored.name(), Set.of())))
                         .withFormerClaims(
@@ -183,12 +200,13 @@ final class PolicyGenerator {
     }
 
     /**
-     * Where the operator's resource does not tell, a claim is a former one until a pod mounts it.
+     * Returns the claims that removed members have left behind. Where the operator's resource does
+     * not tell, a claim that was noted as such stays one until a pod mounts it.
      */
     private List<String> formerClaims(LabelSelector selector, List<String> before) {
-        return lasting.pods(selector).stream()
+        return steadyState.pods(selector).stream()
                 .findFirst()
-                .flatMap(lasting::databaseOf)
+                .flatMap(steadyState::databaseOf)
                 .flatMap(database -> PoolClaims.left(view, resources, database, selector))
                 .orElseGet(() ->
                         before.stream()
@@ -196,7 +214,10 @@ final class PolicyGenerator {
                                 .toList());
     }
 
-    /** A restored policy knows more than its pods tell, until their owners are restored, too. */
+    /**
+     * Whether Velero has restored a policy's pods, but not yet their owners. Until then the
+     * restored policy knows more than its pods tell.
+     */
     private boolean awaitsOwners(DataPlacementPolicy stored) {
         return !stored.kept().orElseThrow().owners().isEmpty()
                 && !notes.hasOwner(stored)
@@ -206,9 +227,13 @@ final class PolicyGenerator {
                                         && pod.labels().containsKey(WellKnown.VELERO_RESTORE));
     }
 
+    /**
+     * Whether members of a stored policy are being scaled away, or are stopped and still have their
+     * data.
+     */
     private boolean loses(DataPlacementPolicy stored) {
         ClusterView with = ClusterView.EMPTY.apply(new Change.PolicyPut(stored));
-        return lasting.wanted().loses(with.policy(stored.key()).orElseThrow());
+        return steadyState.wanted().loses(with.policy(stored.key()).orElseThrow());
     }
 
     private boolean hasWrittenPolicy(PodState pod) {
@@ -220,7 +245,10 @@ final class PolicyGenerator {
                 .anyMatch(claim -> selector.matches(claim.labels()));
     }
 
-    /** An operator updates one StatefulSet after the other, and their settings differ meanwhile. */
+    /**
+     * Whether the pods of some selected StatefulSet have different revisions. An operator updates
+     * one StatefulSet after the other, and their settings differ meanwhile.
+     */
     private boolean isRolling(LabelSelector selector) {
         Map<Object, String> revisions = new HashMap<>();
         return view.pods(namespace, selector).stream()
@@ -231,12 +259,13 @@ final class PolicyGenerator {
                 });
     }
 
-    private static long doubted(DataPlacementPolicy policy) {
+    private static long guessedRoles(DataPlacementPolicy policy) {
         return policy.spec().roles().stream()
                 .filter(role -> role.uncertain().isPresent() || role.onlyWarns())
                 .count();
     }
 
+    /** Whether some role of the stored policy gets a smaller replication factor, or disappears. */
     private static boolean shrinks(DataPlacementPolicy stored, DataPlacementPolicy next) {
         Map<String, Integer> factors = new HashMap<>();
         next.spec().roles().forEach(role -> factors.put(role.name(), role.replication().factor()));
@@ -245,15 +274,19 @@ final class PolicyGenerator {
                         role -> factors.getOrDefault(role.name(), 0) < role.replication().factor());
     }
 
-    /** The database is the same, and the cluster has lost a zone or nodes. The goals stay. */
+    /**
+     * Whether the next policy differs only by fewer or weaker goals. The database is then the same,
+     * and the cluster has lost a zone or nodes, so the stored goals stay.
+     */
     private static boolean onlyLosesGoals(DataPlacementPolicy stored, DataPlacementPolicy next) {
-        return binding(next) < binding(stored)
+        return goalStrength(next) < goalStrength(stored)
                 && stored.spec().selector().equals(next.spec().selector())
                 && data(stored).equals(data(next));
     }
 
     /**
-     * With more members than copies and no racks, no zone helps. That is a change of the database.
+     * Whether the database now has more members than copies, and no racks, so that no spread over
+     * zones helps. That is a change of the database, and the goals must follow it.
      */
     private static boolean hasOutgrownItsGoals(DataPlacementPolicy stored, ClusterView onNodes) {
         ClusterView with = onNodes.apply(new Change.PolicyPut(stored));
@@ -263,7 +296,8 @@ final class PolicyGenerator {
                                 finding -> finding.code().equals(PolicyCode.ANY_WITHOUT_RACK.id()));
     }
 
-    private static long binding(DataPlacementPolicy policy) {
+    /** Counts a policy's goals. A goal that must be possible counts twice. */
+    private static long goalStrength(DataPlacementPolicy policy) {
         List<Goal> goals =
                 policy.spec().roles().stream().flatMap(role -> role.survive().stream()).toList();
         return goals.size() + goals.stream().filter(Goal::mustBePossible).count();

@@ -23,8 +23,10 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * One namespace without what is of the moment: all wanted pods run, none has failed over, and there
- * are no reports, no claims and none of the leader's policies. Policies that last are made from it.
+ * A stored policy must not change whenever a pod restarts or a primary fails over. So it is made
+ * from this picture of one namespace, and not from the live view. Here all pods that their owners
+ * want exist and are Ready, and none has failed over. There are no reports, no claims and no
+ * generated policies.
  */
 final class SteadyState {
     private final String namespace;
@@ -96,7 +98,10 @@ final class SteadyState {
         });
     }
 
-    /** A role that a failover moves is there before a pod has its label, and while none has. */
+    /**
+     * Gives pods the labels that a failover moves, as they would have them in a new database. A
+     * role that selects by such a label must exist before a pod has the label, and while none has.
+     */
     private void labelAsAtTheStart(RecognisedDatabase database, Preset.PresetRole role) {
         Map<String, String> moving = new HashMap<>(labelsOf(role));
         moving.keySet().removeIf(key -> !LabelSyntax.changes(key));
@@ -131,7 +136,10 @@ final class SteadyState {
         return labels;
     }
 
-    /** A view that had nothing of this namespace, with it. */
+    /**
+     * Adds this namespace's pods, StatefulSets and written policies to a view that has none of
+     * them.
+     */
     ClusterView in(ClusterView view) {
         ClusterView with = view.applyEach(pods.values(), Change.PodPut::new);
         with = with.indexed();
@@ -150,7 +158,7 @@ final class SteadyState {
         return pods.values().stream().filter(pod -> selector.matches(pod.labels())).toList();
     }
 
-    /** Empty where no preset knows the pod. */
+    /** Returns the database of a pod; empty where no preset knows the pod. */
     Optional<RecognisedDatabase> databaseOf(PodState pod) {
         return Optional.ofNullable(databases.get(pod.name()));
     }

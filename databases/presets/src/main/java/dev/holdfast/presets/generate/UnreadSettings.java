@@ -18,13 +18,18 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Corrects the leader's policies by the settings that it may not read, for a command that may. Else
- * the label of a namespace would turn the command's no into a yes.
+ * By default Holdfast's service may not read ConfigMaps, so a policy that it generates may assume
+ * the usual settings, such as Loki's 3 copies. A command runs with the user's permissions, and may
+ * see the real ones. If it trusted the stored policy, protecting a namespace could turn the
+ * command's no into a yes. This class corrects the generated policies in the command's view.
  */
 public final class UnreadSettings {
     private UnreadSettings() {}
 
-    /** The view in which such a policy has the roles that the settings give. */
+    /**
+     * Returns the view in which each generated policy with unread resources has the roles that the
+     * real settings give.
+     */
     public static ClusterView applied(
             ClusterView view, List<Preset> presets, PresetResources resources) {
         Map<String, Set<String>> unread = new HashMap<>();
@@ -45,7 +50,11 @@ public final class UnreadSettings {
         return corrected;
     }
 
-    /** Only what these resources change counts: a dump may lack others that the leader has read. */
+    /**
+     * Returns the corrected policies of one namespace. They are generated with and without the
+     * {@code unread} resources, and only a difference between the two counts: a dump may lack other
+     * resources that the leader has read.
+     */
     private static List<DataPlacementPolicy> inNamespace(
             ClusterView view,
             String namespace,

@@ -14,9 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A role as a person would write it, whose parts are read and set as records. A {@link Role} will
- * not do: it has defaults filled in that follow from its factor and its goals, and would keep the
- * old ones.
+ * A generated role is changed several times before it is printed. A decoded {@code Role} will not
+ * do for that: it has defaults filled in that follow from its factor and its goals, and would keep
+ * the old ones after a change. This class holds only the fields that a person would write, and
+ * reads and sets them as records.
  */
 final class WrittenRole {
     private static final RecordDocument<Goal> GOAL = RecordDocument.of(Goal.class);

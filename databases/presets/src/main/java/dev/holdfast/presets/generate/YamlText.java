@@ -7,7 +7,11 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Writes one short YAML document with comments. No text can end its comment or its scalar. */
+/**
+ * Writes one short YAML document with comments, for {@code holdfast init}. Its texts come partly
+ * from the cluster, and users apply the output. So every text is escaped, and none can end its
+ * comment or its scalar.
+ */
 final class YamlText {
     private static final int WIDTH = 80;
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z][-A-Za-z0-9_./]*");
@@ -32,12 +36,12 @@ final class YamlText {
         }
     }
 
-    /** A comment that is never broken. */
+    /** Writes a shell command as a comment that is never wrapped, so that it can be copied. */
     void command(String command) {
         lines.add("#   " + escaped(command));
     }
 
-    /** The name of a field whose content follows. */
+    /** Writes the name of a field whose content follows on the next lines. */
     void open(String indent, String name) {
         lines.add(indent + scalar(name) + ":");
     }
@@ -56,7 +60,7 @@ final class YamlText {
         }
     }
 
-    /** An item of a list, with one field on each line. */
+    /** Writes an item of a list, with one field on each line. */
     void item(String indent, Map<String, Object> fields) {
         String start = indent + "- ";
         for (Map.Entry<String, Object> field : fields.entrySet()) {
@@ -71,7 +75,7 @@ final class YamlText {
                 .collect(Collectors.joining("\n", "", "\n"));
     }
 
-    /** A value on one line. */
+    /** Returns a value in YAML's flow style, on one line. */
     static String flow(Object value) {
         return switch (value) {
             case Map<?, ?> map ->
@@ -94,7 +98,7 @@ final class YamlText {
                 : "\"" + escaped(text.replace("\\", "\\\\").replace("\"", "\\\"")) + "\"";
     }
 
-    /** YAML also forbids the last two characters of the basic plane. */
+    /** Escapes what is not printable, and U+FFFE and U+FFFF, which YAML also forbids. */
     private static String escaped(String text) {
         return Printable.escape(text).replace("\uFFFE", "\\uFFFE").replace("\uFFFF", "\\uFFFF");
     }

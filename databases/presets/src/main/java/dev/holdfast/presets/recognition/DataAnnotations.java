@@ -13,15 +13,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What the annotation {@link WellKnown#DATA} says about pods. */
+/**
+ * With the annotation {@link WellKnown#DATA}, a user says what a workload's data needs: {@code
+ * majority}, {@code one-copy} or {@code none}. This class reads it once for a list of pods, from
+ * each pod's StatefulSet or Deployment, or else from the pod.
+ */
 public final class DataAnnotations {
-    /** For a workload whose data nobody would miss. */
+    /** The value for a workload whose data nobody would miss. */
     public static final String NONE = "none";
 
-    /** For one that works with any one member. */
+    /** The value for a workload that works with any one of its pods. */
     public static final String ONE_COPY = "one-copy";
 
-    /** By the keys of the pods that have it. */
+    /** The annotation's value in lower case, by the key of each pod that has one. */
     private final Map<String, String> words = new HashMap<>();
 
     /** The StatefulSets with a pod that may keep data, {@code namespace/name}. */
@@ -48,7 +52,11 @@ public final class DataAnnotations {
         return all;
     }
 
-    /** Empty without the annotation. No pod leaves its StatefulSet's quorum by having it alone. */
+    /**
+     * Whether the annotation says that a pod keeps data; empty without the annotation. On a
+     * StatefulSet's pod, {@code none} counts only if all its pods have it, so that no pod leaves
+     * the quorum alone.
+     */
     public Optional<Boolean> keepsData(PodState pod) {
         return Optional.ofNullable(words.get(pod.key()))
                 .map(word ->

@@ -26,9 +26,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What the names of a preset's expressions stand for, for some pods of one database. */
+/**
+ * A preset describes an operator's or a chart's databases with expressions such as {@code majority
+ * of members}, or with a value that stands in the operator's resource. This class gives the names
+ * in these expressions their values, for some pods of one database. A name is looked up among the
+ * labels that identify the database, then the values set by {@link #with}, then the preset's {@code
+ * values}, then the built-in names such as {@code members}.
+ */
 public final class DatabaseSettings implements ExpressionNames {
-    /** The names that are no labels and no values of the preset. */
+    /** The built-in names, which are neither labels nor values of the preset. */
     public static final Set<String> OWN =
             Set.of(
                     "members",
@@ -65,14 +71,15 @@ public final class DatabaseSettings implements ExpressionNames {
     record Item(String resource, String name, Map<?, ?> object, String where, Map<?, ?> part) {}
 
     /**
-     * What was looked at, for people.
+     * A record of where settings were read and what was missing, from which answers explain their
+     * assumptions.
      *
      * @param origins where values stood
      * @param gaps sentences about what was not read, or not understood
      * @param withheld sentences about places that may overrule what was read
      * @param disputes clauses about settings that differ between members
-     * @param ofOthers what sources with {@code of} gave. A condition on each pod asks for the same
-     *     again
+     * @param ofOthers what sources with {@code of} gave. It is a cache, because a condition on each
+     *     pod repeats the question
      */
     public record Trace(
             Set<String> origins,
@@ -89,7 +96,10 @@ public final class DatabaseSettings implements ExpressionNames {
                     new HashMap<>());
         }
 
-        /** For one source. What is withheld or disputed counts for this one, too. */
+        /**
+         * Returns a trace for one source, with its own origins and gaps. What is withheld or
+         * disputed is also recorded in this trace.
+         */
         public Trace part() {
             return new Trace(
                     new LinkedHashSet<>(),
@@ -132,24 +142,27 @@ public final class DatabaseSettings implements ExpressionNames {
         this.trace = trace;
     }
 
-    /** The same for other pods of the database. */
+    /** Returns the settings for other pods of the database. */
     public DatabaseSettings of(List<PodState> some) {
         return new DatabaseSettings(view, resources, database, some, given, item, trace, labelled);
     }
 
-    /** The same where a name has this value. */
+    /** Returns these settings with a fixed value for one name. */
     public DatabaseSettings with(String name, Object value) {
         Map<String, Object> more = new HashMap<>(given);
         more.put(name, value);
         return new DatabaseSettings(view, resources, database, pods, more, item, trace, labelled);
     }
 
-    /** The same, which notes what it looks at. */
+    /** Returns these settings, recording in {@code notes} what they look at. */
     public DatabaseSettings tracing(Trace notes) {
         return new DatabaseSettings(view, resources, database, pods, given, item, notes, labelled);
     }
 
-    /** The same for each object of one of {@link Preset#resources}, or for each of their parts. */
+    /**
+     * Returns settings for each object of one of {@link Preset#resources}, such as each KafkaTopic,
+     * or for each of their parts.
+     */
     public List<DatabaseSettings> forEach(String resource, List<String> parts) {
         List<ValuePath> paths = parts.stream().map(ValuePath::of).toList();
         List<DatabaseSettings> all = new ArrayList<>();
@@ -193,7 +206,10 @@ public final class DatabaseSettings implements ExpressionNames {
         return database.preset().unneeded().filter(it -> it.holds(of(List.of(pod)))).isPresent();
     }
 
-    /** Tells the objects and parts of {@code forEach} apart. */
+    /**
+     * Returns a key for the object or part of {@code forEach} that these settings are for; empty
+     * without one.
+     */
     public List<String> itemKey() {
         return item.map(it -> List.of(it.resource, it.name, it.where)).orElse(List.of());
     }
@@ -245,7 +261,8 @@ public final class DatabaseSettings implements ExpressionNames {
     }
 
     /**
-     * The value in one place; empty when there is none, or one that the preset does not expect.
+     * Reads the value of one source; empty when there is none, or one that the preset does not
+     * expect.
      *
      * @param forRole whether it is for {@code read}, which expects small numbers by default
      */
@@ -404,7 +421,7 @@ public final class DatabaseSettings implements ExpressionNames {
         return seen;
     }
 
-    /** A value that is put into a path may spoil it. */
+    /** Fills in a path's expressions and parses it; empty if a value has made the path invalid. */
     public Optional<ValuePath> path(String text) {
         try {
             return Optional.of(ValuePath.of(TextTemplate.text(text, this)));
@@ -424,6 +441,9 @@ public final class DatabaseSettings implements ExpressionNames {
         return name.map(preset.resources()::get).or(preset::resource).orElseThrow();
     }
 
+    /**
+     * Returns the database's objects of one kind, by name; empty if the kind could not be listed.
+     */
     public Optional<Map<String, Map<?, ?>>> objects(Preset.Resource kind) {
         String name = TextTemplate.text(kind.name(), this);
         return resources

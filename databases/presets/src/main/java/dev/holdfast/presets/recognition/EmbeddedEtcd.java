@@ -11,14 +11,18 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The cluster's own etcd where it has no pods, as in K3s and Talos. Only labels of nodes tell of
- * it.
+ * In K3s and Talos the cluster's own etcd has no pods, and only the labels of nodes tell of it. The
+ * loss of these nodes can still cost its quorum. This class adds a pod to the view for each such
+ * member, so that it is judged like any other etcd.
  */
 public final class EmbeddedEtcd {
     /** The key of the policy of the preset {@code etcd-assumed}. */
     public static final String ASSUMED = "kube-system/etcd-assumed";
 
-    /** The keys of the policies that are made for it. They cannot be applied. */
+    /**
+     * The keys of the policies that are made for an etcd without pods. They cannot be applied to a
+     * cluster.
+     */
     public static final Set<String> POLICIES = Set.of("kube-system/etcd-embedded", ASSUMED);
 
     private static final Map<String, String> LABELS =
@@ -27,9 +31,10 @@ public final class EmbeddedEtcd {
     private EmbeddedEtcd() {}
 
     /**
-     * The view with a static pod for each member that has none.
+     * Returns the view with a static pod for each etcd member that has none.
      *
-     * @param presets whether presets will judge them. Without, only {@link ControlPlane} does.
+     * @param presets whether presets will judge these pods. Otherwise only {@link ControlPlane}
+     *     does.
      */
     public static ClusterView added(ClusterView view, boolean presets) {
         List<NodeState> voters = ControlPlaneNodes.candidates(view);

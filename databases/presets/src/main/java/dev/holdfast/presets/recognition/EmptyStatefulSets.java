@@ -7,16 +7,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** StatefulSets that are to have pods and have none. Their databases are down, not gone. */
+/**
+ * A StatefulSet may want pods and have none, for example while a quota refuses them. Its database
+ * is down, not gone, but presets recognise a database only by its pods. This class finds such
+ * StatefulSets, and makes pending pods from their templates.
+ */
 public final class EmptyStatefulSets {
     /**
-     * Beyond so many pods, each StatefulSet gets one: the API server takes two billion replicas.
+     * Once so many pods are added, each further StatefulSet gets only one. The API server accepts
+     * two billion replicas.
      */
     private static final int MOST_PODS = 1000;
 
     private EmptyStatefulSets() {}
 
-    /** All of them, sorted. */
+    /** Returns the StatefulSets that want pods and have none, sorted. */
     public static List<StatefulSetState> of(ClusterView view) {
         Map<String, StatefulSetState> statefulSets = new TreeMap<>();
         view.forEachStatefulSet(statefulSet -> {
@@ -35,7 +40,7 @@ public final class EmptyStatefulSets {
         return List.copyOf(statefulSets.values());
     }
 
-    /** The view with their pods, which wait for a node: presets know a database by its pods. */
+    /** Returns the view with pending pods for each StatefulSet that wants pods and has none. */
     public static ClusterView filled(ClusterView view) {
         ClusterView filled = view;
         int left = MOST_PODS;

@@ -11,8 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the databases that have one Deployment for each member. Apart, each would pass for an
- * application with one pod.
+ * Some databases run each member as a Deployment of its own, such as {@code db-1} to {@code db-3}.
+ * Taken apart, each would pass for an application with one pod. This class joins such Deployments
+ * into one {@link Workload}.
  */
 public final class MemberDeployments {
     private static final Pattern CLUSTER_LABEL =
@@ -22,8 +23,8 @@ public final class MemberDeployments {
     private MemberDeployments() {}
 
     /**
-     * These workloads, with those joined that run the same images and belong together by a label or
-     * their names.
+     * Returns the workloads, with one-member Deployments joined if they run the same image and
+     * belong together by a label or by their names.
      */
     public static List<Workload> joined(List<Workload> workloads, DataAnnotations annotations) {
         Map<Object, List<PodState>> all = new LinkedHashMap<>();
@@ -41,7 +42,10 @@ public final class MemberDeployments {
         return all.values().stream().map(Workload::new).toList();
     }
 
-    /** During a rolling update it has two pods with the same claims. */
+    /**
+     * Whether a workload is a Deployment with one member and a lasting disk. During a rolling
+     * update it has two pods with the same claims.
+     */
     private static boolean isOneMember(Workload workload) {
         List<PodState> pods = workload.pods();
         return pods.stream()
@@ -55,8 +59,9 @@ public final class MemberDeployments {
     }
 
     /**
-     * What it has in common with the other members. That is a guess, so with {@code one-copy} no
-     * other stands in for it.
+     * Returns what a pod has in common with the other members: a cluster label, a numbered name, or
+     * a chart's labels. That is a guess, so a pod with {@code one-copy} is never joined: no other
+     * pod may count as its copy.
      */
     private static Optional<Object> bond(PodState pod, DataAnnotations annotations) {
         if (annotations.of(List.of(pod)).contains(DataAnnotations.ONE_COPY)) {

@@ -6,9 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The pods of the Deployments that run an operator's image. */
+/**
+ * A failover may need a database's operator, so Holdfast must know where the operator runs. This
+ * record has the pods of the Deployments that run an operator's image.
+ */
 public record OperatorPods(List<PodState> pods) {
-    /** It looks at each pod of a view once, however often it is asked. */
+    /**
+     * Returns the pods whose image matches a regular expression. The result is cached with the
+     * view, so each pod is looked at once.
+     */
     public static List<PodState> of(ClusterView view, String image) {
         return view.shared(
                         OperatorPods.class,

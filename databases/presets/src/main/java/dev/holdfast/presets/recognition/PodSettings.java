@@ -17,7 +17,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a setting of one pod. A Secret is never read: what may stand in one is not known. */
+/**
+ * Without an operator's resource, a database's settings stand in its pods: in a variable, an
+ * argument, a label or a mounted ConfigMap. This record reads one such setting of one pod. It never
+ * reads a Secret, so a setting that may stand in one is not known.
+ */
 record PodSettings(PodState pod, PresetResources resources) {
     static final String PODS = "the pods";
 
@@ -57,7 +61,7 @@ record PodSettings(PodState pod, PresetResources resources) {
                         .limit(1));
     }
 
-    /** The first container that has it speaks. */
+    /** Reads a variable from the first container that has it. */
     private SourceValue variable(String name) {
         List<SourceValue> all =
                 pod.software().containers().stream().map(it -> variable(it, name)).toList();
@@ -96,7 +100,10 @@ record PodSettings(PodState pod, PresetResources resources) {
                 name + " may come from a Secret, which Holdfast never reads.", true);
     }
 
-    /** Without such a file the settings stand elsewhere, for example in a Secret. */
+    /**
+     * Reads the entries of the mounted ConfigMaps whose keys match. Without such a file the setting
+     * counts as unread, because it stands elsewhere, for example in a Secret.
+     */
     private SourceValue file(Pattern key) {
         List<SourceValue> all =
                 pod.software().configMaps().stream()

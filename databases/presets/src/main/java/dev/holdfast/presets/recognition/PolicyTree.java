@@ -15,7 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Generated policies as plain trees: {@code init} prints these, without the defaults. */
+/**
+ * A generated policy is built as a tree of maps and lists, like parsed YAML, so that {@code
+ * holdfast init} can print it without all the defaults. This class builds, merges and decodes such
+ * trees.
+ */
 public final class PolicyTree {
     private static final RecordDocument<LabelSelector> SELECTOR =
             RecordDocument.of(LabelSelector.class);
@@ -51,7 +55,7 @@ public final class PolicyTree {
     /**
      * Reads a selector.
      *
-     * @throws InvalidPresetException when it is none
+     * @throws InvalidPresetException when the tree is not valid
      */
     public static LabelSelector decodedSelector(Object selector) {
         try {
@@ -68,7 +72,7 @@ public final class PolicyTree {
     /**
      * Reads a policy.
      *
-     * @throws InvalidPresetException when it is none
+     * @throws InvalidPresetException when the tree is not valid
      */
     public static DataPlacementPolicy decoded(Map<String, Object> document) {
         return switch (PolicyDecoder.decode(document)) {
@@ -82,7 +86,7 @@ public final class PolicyTree {
         };
     }
 
-    /** A policy that has only this role. */
+    /** Wraps a role in a minimal policy, so that the role can be decoded and checked. */
     public static Map<String, Object> around(Map<String, Object> role) {
         return of("default", "x", Map.of("matchLabels", Map.of("x", "x")), List.of(role));
     }
@@ -92,7 +96,10 @@ public final class PolicyTree {
         return PolicyDecoder.decode(around(role)) instanceof DecodedPolicy.Ok;
     }
 
-    /** A tree with further fields; where both have one, the further one counts. */
+    /**
+     * Merges two trees, and the maps within them. Where both have a field, the value in {@code
+     * more} wins.
+     */
     public static Map<String, Object> merged(Map<?, ?> tree, Map<?, ?> more) {
         Map<String, Object> merged = new LinkedHashMap<>();
         tree.forEach((key, value) -> merged.put(String.valueOf(key), value));

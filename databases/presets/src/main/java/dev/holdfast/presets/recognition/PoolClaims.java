@@ -15,18 +15,26 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
 /**
- * Finds the claims that an operator left behind when a {@link Pool} shrank or was removed. Only the
- * operator's resource tells them from those of members whose pods are missing.
+ * When a {@link Pool} of an operator's pods shrinks or is removed, the operator may leave the
+ * claims behind. They look like the claims of members whose pods are missing, so the database would
+ * seem to have members down. Only the operator's resource tells the two apart, and this class uses
+ * it to find the leftover claims.
  */
 public final class PoolClaims {
-    /** They must fit into an annotation. Further ones count as members. */
+    /**
+     * The most claims to return, because their names must fit into an annotation. Further ones
+     * count as members.
+     */
     private static final int MOST = 200;
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
 
     private PoolClaims() {}
 
-    /** Their names, sorted; empty for a database that is stopped, or whose size is not known. */
+    /**
+     * Returns the names of the leftover claims, sorted; empty for a database that is stopped, or
+     * whose size is not known.
+     */
     public static Optional<List<String>> left(
             ClusterView view,
             PresetResources resources,
@@ -85,8 +93,9 @@ public final class PoolClaims {
     }
 
     /**
-     * Operators remove the members with the highest numbers, and may refuse to for a long time. One
-     * member may have several claims.
+     * Returns the unused claims whose numbers are above those of all wanted members. Operators
+     * remove the members with the highest numbers, and may refuse to for a long time. One member
+     * may have several claims.
      */
     private static List<ClaimState> beyond(
             List<ClaimState> claims, List<PodState> pods, long replicas) {

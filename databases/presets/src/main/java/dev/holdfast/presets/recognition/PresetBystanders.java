@@ -20,8 +20,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the {@link Bystanders} out of a database. A preset may give pods without data a role of
- * their own, so each role is looked at.
+ * A client or an exporter often has the labels of its database, and would be counted as a member.
+ * This class takes such {@link Bystanders} out of the databases that presets have recognised. A
+ * preset may give pods without data a role of their own, such as proxies, so each role is looked at
+ * separately.
  */
 final class PresetBystanders {
     private PresetBystanders() {}
@@ -35,8 +37,8 @@ final class PresetBystanders {
     }
 
     /**
-     * Where names or settings tell the databases of a preset apart, bystanders seem to be one of
-     * their own.
+     * Whether a recognised database consists only of bystanders. Where names or settings tell the
+     * databases of a preset apart, bystanders seem to be a database of their own.
      */
     private static boolean onlyStandsBy(ClusterView view, RecognisedDatabase database) {
         if (database.preset().match().flatMap(Preset.Match::apart).isEmpty()
@@ -110,7 +112,7 @@ final class PresetBystanders {
                     ? Optional.of(PolicyTree.decodedSelector(TextTemplate.tree(selector, settings)))
                     : Optional.empty();
         } catch (InvalidPresetException _) {
-            // It names a value that only the finished role has.
+            // The selector names a value that only the finished role has.
             return Optional.of(LabelSelector.NOTHING);
         }
     }

@@ -12,14 +12,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which pods presets may read settings of: their members, and others that a source names, such as a
- * router. For one thread.
+ * Presets read a database's settings from its pods, but most pods of a cluster are of no interest
+ * to them. This predicate tells which pods they may read: possible members of a database, and other
+ * pods that a preset names as a source, such as a router. It is not thread-safe.
  */
 public final class ReadPods implements Predicate<PodState> {
     private final Predicate<PodState> members;
     private final List<Map<String, Pattern>> others;
 
-    /** By these presets. */
+    /** Accepts the pods that any of these presets may read. */
     public ReadPods(List<Preset> presets) {
         this.members = Recognition.candidates(presets);
         this.others =
@@ -48,7 +49,10 @@ public final class ReadPods implements Predicate<PodState> {
         return true;
     }
 
-    /** A placeholder differs from one database to the next, so anything may stand there. */
+    /**
+     * Turns the values of labels into patterns. A placeholder differs from one database to the
+     * next, so it matches anything.
+     */
     private static Map<String, Pattern> patterns(Map<String, String> labels) {
         return labels.entrySet().stream()
                 .collect(

@@ -16,12 +16,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One database that a preset knows, with or without a policy.
+ * One database whose pods a preset has recognised, such as the Strimzi Kafka {@code bus} in the
+ * namespace {@code db}. A preset describes the databases of one operator or chart. The database may
+ * or may not have a policy.
  *
  * @param labels the values of {@link Preset#each}, in its order
  * @param apart the value of {@link Preset.Match#apart}, or nothing
  * @param pods sorted by name
- * @param bystanders the pods that only have its labels
+ * @param bystanders the pods that have the database's labels and are no members, such as exporters
  */
 public record RecognisedDatabase(
         Preset preset,
@@ -30,7 +32,7 @@ public record RecognisedDatabase(
         String apart,
         List<PodState> pods,
         List<PodState> bystanders) {
-    /** Of a policy and of a role, in characters. */
+    /** The longest name of a policy or a role, in characters. */
     private static final int LONGEST_NAME = 63;
 
     private static final Pattern OTHER = Pattern.compile("[^a-z0-9]+");
@@ -45,7 +47,10 @@ public record RecognisedDatabase(
         this(preset, namespace, labels, apart, pods, List.of());
     }
 
-    /** The keys of the policies that judge it in a view, whoever made them. */
+    /**
+     * Returns the keys of the policies that select the database's pods in a view, whoever made
+     * them.
+     */
     public Set<String> policies(ClusterView view) {
         Set<String> keys = new TreeSet<>();
         for (PodState pod : pods) {
@@ -57,8 +62,8 @@ public record RecognisedDatabase(
     }
 
     /**
-     * The name of its policy: the preset's and the values'. That of a built-in preset repeats no
-     * word.
+     * Returns the name for the database's policy: the preset's name, then the values that identify
+     * the database. For a built-in preset no word is repeated.
      */
     public String policyName() {
         if (!BuiltIn.isOne(preset)) {
@@ -75,7 +80,10 @@ public record RecognisedDatabase(
         return plainName(String.join("-", words));
     }
 
-    /** The names that 0.2.0 gave its policy: for some presets all values, for others none twice. */
+    /**
+     * Returns the names that version 0.2.0 gave the database's policy: with all values for some
+     * presets, and with no value twice for others.
+     */
     public List<String> formerPolicyNames() {
         String shorter = preset.name();
         for (String value : values()) {
@@ -101,7 +109,7 @@ public record RecognisedDatabase(
         return values;
     }
 
-    /** This name, or else the first with a number behind it that is not taken. */
+    /** Returns the wanted name, or else the first free name with a number appended. */
     public static String freeName(String wanted, Predicate<String> taken) {
         String name = wanted;
         for (int i = 2; taken.test(name); i++) {
@@ -110,7 +118,7 @@ public record RecognisedDatabase(
         return name;
     }
 
-    /** A name that Kubernetes takes. */
+    /** Turns any text into a valid Kubernetes name. A long one is cut, and ends in a hash. */
     public static String plainName(String name) {
         String dashed = OTHER.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("-");
         // Nothing checks the name in an owner reference.

@@ -22,11 +22,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Sorts pods into the databases that presets know. The first preset that knows a pod has it. */
+/**
+ * Kubernetes does not say which pods form a database. A preset does, for one operator or chart, by
+ * labels, images and owners: all Strimzi brokers with the same {@code strimzi.io/cluster} are one
+ * Kafka. This class sorts pods into such databases. A pod belongs to the first preset that
+ * recognises it.
+ */
 public final class Recognition {
     private static final int MOST_REMEMBERED = 128;
 
-    /** One for each preset. A watch asks for all of them at each change of a namespace. */
+    /**
+     * A cache, with one pattern for each preset. A watch asks for all of them at each change of a
+     * namespace.
+     */
     private static final Map<String, Pattern> IMAGE_PATTERNS = new ConcurrentHashMap<>();
 
     private final ClusterView view;
@@ -58,7 +66,8 @@ public final class Recognition {
     }
 
     /**
-     * The same.
+     * Returns the databases of these pods, and tells which pods a preset's condition has turned
+     * down.
      *
      * @param refused gets each pod that only the condition of {@link Preset#match} keeps out
      */
@@ -74,8 +83,8 @@ public final class Recognition {
     }
 
     /**
-     * Whether some preset knows the labels, the images and the kind of owner of a pod. For one
-     * thread.
+     * Returns a test of whether some preset knows the labels, the images and the kind of owner of a
+     * pod. The test is not thread-safe.
      */
     public static Predicate<PodState> candidates(List<Preset> presets) {
         Recognition recognition =
@@ -84,13 +93,19 @@ public final class Recognition {
                 recognition.candidates(pod).stream().anyMatch(matcher -> matcher.mayBeOwnedAs(pod));
     }
 
-    /** For the end of an image: whole parts of its path, whatever the registry is. */
+    /**
+     * Compiles a preset's expression for an image. It must match whole parts at the end of the
+     * image's path, whatever the registry is.
+     */
     public static Pattern imagePattern(String image) {
         return IMAGE_PATTERNS.computeIfAbsent(
                 image, _ -> Pattern.compile("(?:^|/)(?:" + image + ")$"));
     }
 
-    /** The presets that know the pod's labels and images. The pods of a Deployment ask once. */
+    /**
+     * Returns the presets that know the pod's labels and images. The result is cached, because all
+     * pods of a Deployment have the same.
+     */
     private List<Matcher> candidates(PodState pod) {
         if (byLooks.size() > MOST_REMEMBERED) {
             byLooks.clear();
@@ -103,7 +118,10 @@ public final class Recognition {
                 _ -> possible(pod, images).stream().filter(it -> it.selects(pod)).toList());
     }
 
-    /** The members of a StatefulSet differ in the values of their labels, so these ask once too. */
+    /**
+     * Narrows the presets down by the keys of the pod's labels, and by its images. This has a cache
+     * of its own, because the pods of a StatefulSet differ in the values of their labels.
+     */
     private List<Matcher> possible(PodState pod, List<String> images) {
         if (byKeys.size() > MOST_REMEMBERED) {
             byKeys.clear();
@@ -134,7 +152,7 @@ public final class Recognition {
         }
     }
 
-    /** One preset. It is tried on every pod, so what is cheap comes first. */
+    /** Tests pods against one preset. It is tried on every pod, so the cheap tests come first. */
     private final class Matcher {
         final Preset preset;
         private final Map<String, String> fixed = new HashMap<>();
@@ -171,7 +189,7 @@ public final class Recognition {
             return values;
         }
 
-        /** A watch sees new labels for months. */
+        /** Limits the cache of selectors, because a watch sees new labels for months. */
         void trim() {
             if (selectors.size() > MOST_REMEMBERED) {
                 selectors.clear();
@@ -198,7 +216,10 @@ public final class Recognition {
                             .matches(pod.labels());
         }
 
-        /** Whether the selector names labels. Else one serves all databases. */
+        /**
+         * Whether the selector has placeholders for labels. Otherwise one selector serves all
+         * databases.
+         */
         private boolean isTemplated() {
             if (templated == null) {
                 templated = preset.selector().toString().contains("<");
@@ -206,7 +227,10 @@ public final class Recognition {
             return templated;
         }
 
-        /** Without a view, nothing tells what owns its StatefulSet. */
+        /**
+         * Whether the pod's owner may fit the preset. A StatefulSet's pod always may: without a
+         * view, nothing tells what owns the StatefulSet.
+         */
         boolean mayBeOwnedAs(PodState pod) {
             return pod.isOwnedBy("StatefulSet")
                     || preset.match()

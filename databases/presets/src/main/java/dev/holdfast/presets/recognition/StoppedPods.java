@@ -18,16 +18,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The pods that stopped databases would have. Presets know a database by its pods, and a stopped
- * one still has its disks.
+ * A database that is scaled to zero or hibernated has no pods, but its disks still hold its data.
+ * Presets recognise a database only by its pods. So this class makes up the pods that a stopped
+ * database would have, from its StatefulSets or its operator's resource, and its claims.
  */
 public final class StoppedPods {
-    /** Of one StatefulSet or pool. */
+    /** The most pods to make up for one StatefulSet or pool. */
     private static final int MOST = 100;
 
     private StoppedPods() {}
 
-    /** Pods that are not in the view, of the databases that have none there. */
+    /** Returns made-up pods for the databases that have no pod in the view. */
     public static List<PodState> of(
             ClusterView view, List<Preset> presets, PresetResources resources) {
         Set<String> namespaces = new TreeSet<>();
@@ -86,7 +87,10 @@ public final class StoppedPods {
                 .toList();
     }
 
-    /** An operator's resources are asked for only where a claim or an ended pod has its labels. */
+    /**
+     * Makes up the pods of an operator's pools that have none. The operator's resources are asked
+     * for only where a claim or a finished pod has the preset's labels.
+     */
     private static List<PodState> ofPools(
             ClusterView view, String namespace, Preset preset, PresetResources resources) {
         List<PodState> pods = view.pods(namespace);
@@ -135,7 +139,10 @@ public final class StoppedPods {
                 .allMatch(key -> labels.getOrDefault(key, "").equals(pool.allLabels().get(key)));
     }
 
-    /** The first mounts all claims. A claim without a pod would count as one more member. */
+    /**
+     * Makes up the pods of one pool. The first mounts all claims, because a claim without a pod
+     * would count as one more member.
+     */
     private static List<PodState> members(
             Pool kind, Pool.Sized pool, String namespace, int first, List<ClaimState> claims) {
         return IntStream.range(0, (int) Math.min(pool.replicas(), MOST))

@@ -23,7 +23,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The pods of one namespace as the specs of their owners want them, whichever exist now. */
+/**
+ * The pods that exist now are a poor measure of a database's size: some are missing, and others are
+ * being scaled away. This class gives the pods of one namespace as the specs of their StatefulSets,
+ * Deployments and operators' resources want them. It makes up the missing pods, and leaves out the
+ * surplus ones.
+ */
 public final class WantedPods {
     static final PresetResources.Kind STATEFUL_SET =
             new PresetResources.Kind("apps", "StatefulSet", "statefulsets");
@@ -33,7 +38,7 @@ public final class WantedPods {
     /** The largest factor of a policy. The API server takes two billion replicas. */
     private static final int MOST = 1000;
 
-    /** Beyond so many missing pods, each owner gets one. */
+    /** Once so many missing pods are made up, each further owner gets only one. */
     private static final int MOST_ADDED = 10_000;
 
     private final ClusterView view;
@@ -46,7 +51,7 @@ public final class WantedPods {
 
     private final List<PodState> leaving = new ArrayList<>();
 
-    /** The StatefulSets that have no replicas, and claims. */
+    /** The StatefulSets that are scaled to zero, and still have claims. */
     private final List<StatefulSetState> emptied = new ArrayList<>();
 
     private final List<PodState> ofPools = new ArrayList<>();
@@ -86,17 +91,17 @@ public final class WantedPods {
         pods.values().removeIf(pod -> pod.terminating() && !owners.containsKey(pod.name()));
     }
 
-    /** Sorted by name. */
+    /** Returns all wanted pods, sorted by name. */
     public Collection<PodState> all() {
         return pods.values();
     }
 
-    /** Those that stand for the missing pods of operators. */
+    /** Returns the made-up pods that stand for the missing pods of operators' pools. */
     public List<PodState> ofPools() {
         return ofPools;
     }
 
-    /** Empty where no spec counts the pod. */
+    /** Returns the object whose spec counts a pod; empty where there is none. */
     public Optional<Owner> ownerOf(PodState pod) {
         return Optional.ofNullable(owners.get(pod.name()));
     }
@@ -158,7 +163,10 @@ public final class WantedPods {
         });
     }
 
-    /** An operator's resources are asked for only where a pod or a claim has its labels. */
+    /**
+     * Whether a pod or an unused claim has the preset's labels. Only then are the operator's
+     * resources asked for.
+     */
     private boolean isSeen(Preset preset) {
         return Stream.concat(
                         view.pods(namespace).stream().map(PodState::labels),
@@ -171,7 +179,7 @@ public final class WantedPods {
         Optional<Map<String, Map<?, ?>>> objects = resources.in(kind, namespace);
         objects.orElse(Map.of())
                 .forEach((name, object) -> pool.of(name, object).forEach(it -> add(kind, it)));
-        // The garbage collector is about to delete these.
+        // The garbage collector is about to delete the pods whose operator's resource is gone.
         objects.ifPresent(all ->
                 pods.values()
                         .removeIf(pod ->
@@ -196,7 +204,10 @@ public final class WantedPods {
         }
     }
 
-    /** Leaves so many pods, and gives them. Those that are missing are like the model. */
+    /**
+     * Brings an owner's pods to the wanted number, and returns them. Missing pods are copies of
+     * {@code model}.
+     */
     private List<PodState> resize(Owner owner, List<PodState> now, PodState model, long replicas) {
         List<PodState> wanted = new ArrayList<>(now);
         wanted.sort(Comparator.comparing(PodState::terminating));

@@ -25,7 +25,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Pods that belong together, as far as owners and the usual labels tell.
+ * Pods that belong together, as far as their owners and the usual labels tell. Where no preset
+ * recognises a database, this is Holdfast's best guess at which pods hold the same data. It may
+ * span several StatefulSets, because some charts make one for each member. The static methods
+ * answer questions about one pod's owner, disks and annotations.
  *
  * @param pods of one namespace; at least one
  */
@@ -35,10 +38,16 @@ public record Workload(List<PodState> pods) {
     public static final ValuePath ANNOTATION =
             ValuePath.of("metadata.annotations['" + WellKnown.DATA + "']");
 
-    /** The API server takes two billion replicas. */
+    /**
+     * The most missing pods to list for one StatefulSet. The API server accepts two billion
+     * replicas.
+     */
     private static final int MOST_MISSING = 100;
 
-    /** Some charts make a StatefulSet for each member. */
+    /**
+     * The labels by which pods of different owners belong together. Some charts make a StatefulSet
+     * for each member.
+     */
     private static final List<String> KIN =
             List.of(
                     NAME,
@@ -62,6 +71,7 @@ public record Workload(List<PodState> pods) {
         return List.copyOf(all.values());
     }
 
+    /** Returns a key that is equal for the pods of one workload. */
     private static List<String> kin(PodState pod) {
         boolean labelled = pod.labels().containsKey(NAME) || pod.labels().containsKey("app");
         if (labelled && !isOfDeployment(pod)) {
@@ -92,7 +102,7 @@ public record Workload(List<PodState> pods) {
         return KIN.stream().map(key -> pod.labels().getOrDefault(key, "")).toList();
     }
 
-    /** The name of its first image, without registry and tag; empty if it was not read. */
+    /** The name of a pod's first image, without registry and tag; empty if it was not read. */
     static String image(PodState pod) {
         return pod.software().containers().stream()
                 .findFirst()
@@ -102,8 +112,8 @@ public record Workload(List<PodState> pods) {
     }
 
     /**
-     * Its parts. An annotated StatefulSet of several pods is one, because it may be a shard: the
-     * others would not stand in for it.
+     * Splits the workload. An annotated StatefulSet of several pods becomes a workload of its own,
+     * because it may be a shard: the other pods would not stand in for it.
      */
     public List<Workload> split(ClusterView view, DataAnnotations annotations) {
         Set<String> apart =
@@ -164,7 +174,10 @@ public record Workload(List<PodState> pods) {
         return !pod.claims().isEmpty() || pod.needs().notModelled().contains(PodNeeds.HOST_DATA);
     }
 
-    /** The same without the claims that are deleted with the pod. */
+    /**
+     * Whether the pod has a disk that outlives it: a directory of its node, or a claim that is not
+     * deleted with the pod.
+     */
     public static boolean hasLastingDisk(PodState pod) {
         return pod.claims().stream().anyMatch(mount -> !isEphemeral(pod, mount))
                 || pod.needs().notModelled().contains(PodNeeds.HOST_DATA);
@@ -174,7 +187,10 @@ public record Workload(List<PodState> pods) {
         return mount.claim().equals(pod.name() + "-" + mount.volume());
     }
 
-    /** The clients of a file server share it, also while only one of them runs. */
+    /**
+     * Whether several pods of one Deployment use a claim's volume on a file server. They share it,
+     * also while only one of them runs.
+     */
     private static boolean hasSeveralClients(ClusterView view, String namespace, String claim) {
         return Optional.ofNullable(view.claim(namespace, claim))
                 .flatMap(ClaimState::volume)
@@ -240,7 +256,7 @@ public record Workload(List<PodState> pods) {
         return pods.getFirst().namespace();
     }
 
-    /** The pods that its StatefulSets have yet to make, among their first ordinals. */
+    /** The pods that the workload's StatefulSets have yet to make, among their first ordinals. */
     public List<PodState> missing(ClusterView view) {
         return pods.stream()
                 .flatMap(pod -> statefulSet(view, pod).stream())
@@ -255,7 +271,10 @@ public record Workload(List<PodState> pods) {
                 .toList();
     }
 
-    /** How many members it has: its pods, and those that its StatefulSets have yet to make. */
+    /**
+     * How many members the workload has: its pods, and those that its StatefulSets have yet to
+     * make.
+     */
     public int size(ClusterView view) {
         long missing =
                 pods.stream()

@@ -7,16 +7,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A database that gets one report. Its Secrets are those of the pods' namespace.
+ * A reporter is a program that asks a database about its replicas, and writes the answer as a
+ * report. This record has what a reporter needs to reach one database: its pods, port, TLS settings
+ * and login. Secrets are only named here, and are in the pods' namespace.
  *
- * @param name of the report, unique in the namespace
+ * @param name the name of the report, unique in the namespace
  * @param database what people call its software
  * @param pods its members, sorted by name; at least one
  * @param port a number or the name of a container's port; empty: the software's usual one
- * @param mistake why it must not be asked, as a clause
+ * @param mistake why the database must not be asked, as a clause
  * @param unlisted resources that may have other settings, and could not be read
- * @param presetSecrets the Secrets of the login that the preset has by their names, and not from
- *     the pods
+ * @param presetSecrets the Secrets of the login that the preset names itself, rather than finding
+ *     them in the pods
  */
 public record AskableDatabase(
         String name,
@@ -60,7 +62,7 @@ public record AskableDatabase(
             Optional<Text> certificate,
             Optional<Text> key) {}
 
-    /** Without the pods, whose variables may have passwords. */
+    /** Returns only the name, because the pods' variables may have passwords. */
     @Override
     public String toString() {
         return name;

@@ -27,8 +27,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Finds the databases that can be asked: those of presets with a section {@code report}, and those
- * whose annotations name a reporter. For one thread.
+ * Only a database itself knows which of its replicas are in sync, so a reporter logs in and asks.
+ * This class finds the databases that can be asked, and how: by the section {@code report} of their
+ * preset, or by annotations that name a reporter. Annotations overrule the preset. It is not
+ * thread-safe.
  */
 public final class AskableDatabases {
     private final ClusterView view;
@@ -41,8 +43,9 @@ public final class AskableDatabases {
     private final Set<String> unlisted = new TreeSet<>();
 
     /**
-     * @param setups of each pod of the view
-     * @param annotations {@link ReportAnnotations#of} each pod, and of its StatefulSet
+     * @param setups gives the setup of each pod of the view
+     * @param annotations gives the {@linkplain ReportAnnotations#of annotations about reports} of
+     *     each pod and its StatefulSet
      */
     public AskableDatabases(
             ClusterView view,
@@ -79,7 +82,10 @@ public final class AskableDatabases {
     /** The members of one report, and what their preset says. */
     private record Members(List<PodState> pods, Optional<ReportedPods> known) {}
 
-    /** Those of one namespace, sorted by their names. No pod is a member of two. */
+    /**
+     * Returns the databases of one namespace that can be asked, sorted by name. No pod is a member
+     * of two.
+     */
     public List<AskableDatabase> in(String namespace) {
         Map<List<String>, Members> all = members(namespace);
         all.values().removeIf(members -> members.pods.stream().anyMatch(this::isOff));

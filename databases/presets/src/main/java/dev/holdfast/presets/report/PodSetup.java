@@ -11,11 +11,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Where the variables and files of a pod's containers come from. The pods of a StatefulSet have
- * equal ones.
+ * A reporter logs in to a database with the password and certificates that the database's own pods
+ * use. This record tells where the variables and files of a pod's containers come from, such as a
+ * key of a Secret. The pods of a StatefulSet have equal setups.
  */
 public record PodSetup(List<Container> containers) {
-    /** Of a pod of which nothing is known. */
+    /** For a pod of which nothing is known. */
     public static final PodSetup NONE = new PodSetup(List.of());
 
     /**
@@ -28,7 +29,7 @@ public record PodSetup(List<Container> containers) {
     /** Where one text stands. */
     public sealed interface Origin {}
 
-    /** It stands in the pod, and may be a password. */
+    /** A text in the pod's spec. It may be a password. */
     public record Inline(String text) implements Origin {
         @Override
         public String toString() {
@@ -36,7 +37,7 @@ public record PodSetup(List<Container> containers) {
         }
     }
 
-    /** It stands in a Secret or a ConfigMap. */
+    /** A text in a Secret or a ConfigMap. */
     public record Entry(boolean secret, String name, String key) implements Origin {}
 
     /** All entries of a Secret or a ConfigMap, as variables with a prefix. */
@@ -49,7 +50,7 @@ public record PodSetup(List<Container> containers) {
      */
     public record Mount(
             String path, String subPath, boolean secret, String name, Map<String, String> keys) {
-        /** The entry that a file of the container is, if it can be one of these. */
+        /** Returns the entry behind a file of the container, if this mount can have the file. */
         Optional<Entry> entry(String file) {
             if (!file.equals(path) && !file.startsWith(path + "/")) {
                 return Optional.empty();

@@ -15,7 +15,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the annotations of one database's members say about its report. No message quotes a value:
+ * Where a preset does not know how to reach a database, or is wrong, users say it with the
+ * annotations {@code holdfast.dev/report*}: the reporter, the port, TLS and the login. This class
+ * reads and checks them for the members of one database. No message quotes a value, because
  * somebody may have written a password there.
  */
 public final class ReportAnnotations {
@@ -41,7 +43,10 @@ public final class ReportAnnotations {
     private final Map<String, String> all = new TreeMap<>();
     private final List<String> mistakes = new ArrayList<>();
 
-    /** It is enough that one member has an annotation. */
+    /**
+     * Merges the members' annotations. It is enough that one member has an annotation, but
+     * different values are a mistake.
+     */
     ReportAnnotations(List<Map<String, String>> ofMembers) {
         for (Map<String, String> its : ofMembers) {
             new TreeMap<>(its)
@@ -60,7 +65,7 @@ public final class ReportAnnotations {
         }
     }
 
-    /** Those annotations in the plain tree of a pod or a StatefulSet that are about reports. */
+    /** Returns the annotations about reports, from the plain tree of a pod or a StatefulSet. */
     public static Map<String, String> of(Map<?, ?> object) {
         Map<String, String> found = new HashMap<>();
         if (object.get("metadata") instanceof Map<?, ?> metadata

@@ -23,10 +23,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the texts that the section {@code report} of a preset names, for one database. It reads no
- * Secret.
+ * The section {@code report} of a preset says where a database's login and certificates stand, for
+ * example in the variable {@code ETCD_ROOT_PASSWORD}. This record follows such a place through the
+ * pods' variables and mounts, to a text or to a key of a Secret. It reads no Secret.
  *
- * @param containers those of its members; the first that has a text speaks
+ * @param containers the containers of the database's members; the first that has a text counts
  */
 record ReportSettings(
         String namespace,
@@ -54,7 +55,8 @@ record ReportSettings(
     }
 
     /**
-     * An authority is sent to nobody, so a further Secret may stand in for one that is not granted.
+     * Finds the certificate authority. It is sent to nobody, so a further Secret may stand in for
+     * one that may not be read.
      */
     private Optional<Text> authority(List<Place> places) {
         List<AskableDatabase.InSecret> secrets =
@@ -68,7 +70,7 @@ record ReportSettings(
                 : first(places);
     }
 
-    /** The Secrets of the login that a section has by their names. */
+    /** Returns the Secrets that a section names directly for the user and the password. */
     Set<String> secrets(ReportSection section) {
         return Stream.of(section.user(), section.password())
                 .flatMap(List::stream)
@@ -124,7 +126,10 @@ record ReportSettings(
         return own.or(() -> inherited(container, name, false));
     }
 
-    /** Nothing tells which keys a Secret has, so the last one is taken. */
+    /**
+     * Finds a variable that comes from {@code envFrom}. Nothing tells which keys a Secret has, so
+     * the last Secret is taken.
+     */
     private Optional<Origin> inherited(Container container, String name, boolean secret) {
         return container.envFrom().reversed().stream()
                 .filter(from -> from.secret() == secret && name.startsWith(from.prefix()))
@@ -134,7 +139,10 @@ record ReportSettings(
                 .findFirst();
     }
 
-    /** The deepest mount hides the others. In a projected volume, a listed file comes first. */
+    /**
+     * Finds the entry behind a mounted file. The deepest mount hides the others. In a projected
+     * volume, a listed file comes first.
+     */
     private Optional<Origin> file(Container container, String path) {
         String file = path.replaceAll("/{2,}", "/");
         return container.mounts().stream()

@@ -17,10 +17,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The pods that get one report by the section {@code report} of their preset.
+ * The pods that one report, a database's own account of its replicas, is about. The section {@code
+ * report} of their preset decides: usually they are all members of a database, but each replica set
+ * of a MongoDB gets its own report.
  *
- * @param identity tells it from all others of its namespace
- * @param database what people call it
+ * @param identity tells this report from all others of its namespace
+ * @param database what people call the software
  * @param pods in the order in which they were given
  * @param names what the section's expressions stand for
  */
@@ -31,7 +33,7 @@ public record ReportedPods(
         List<PodState> pods,
         ExpressionNames names) {
 
-    /** All among these pods, whether or not a policy covers them. */
+    /** Groups these pods by their reports, whether or not a policy covers them. */
     public static List<ReportedPods> among(
             ClusterView view,
             List<PodState> pods,
@@ -44,7 +46,10 @@ public record ReportedPods(
                 .toList();
     }
 
-    /** Whether the labels and images of a pod fit some preset. The result is for one thread. */
+    /**
+     * Returns a test of whether the labels and images of a pod fit some preset. The test is not
+     * thread-safe.
+     */
     public static Predicate<PodState> known(List<Preset> presets) {
         return Recognition.candidates(presets);
     }
