@@ -11,9 +11,14 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Adds the long-lived {@link ExtenderCertificates} to a listener that verifies its callers. A
- * kube-scheduler that does not ask for their server name still gets the listener's usual
- * certificate.
+ * Gives the extender's listener a second server certificate, for the cluster's own kube-scheduler.
+ * That scheduler has its certificates in a file on the control-plane nodes that nobody renews, so
+ * its calls would fail once Holdfast's usual certificates are rotated.
+ *
+ * <p>A caller that asks for {@link ExtenderCertificates#SERVER_NAME} in the TLS handshake therefore
+ * gets the ten-year certificate of {@link ExtenderCertificates}. All other callers get the
+ * listener's usual certificate. The listener verifies its callers, and accepts clients of both
+ * roots.
  */
 final class ExtenderTls implements TlsSource {
     private final TlsSource usual;
@@ -32,23 +37,31 @@ final class ExtenderTls implements TlsSource {
             secret.refresh();
         }
         TlsMaterial material = usual.current();
-        return secret.certificates().map(lasting -> with(material, lasting)).orElse(material);
+        return secret.certificates().map(tenYear -> with(material, tenYear)).orElse(material);
     }
 
-    private static TlsMaterial with(TlsMaterial usual, ExtenderCertificates lasting) {
+    /**
+     * Adds the ten-year server certificate under its server name, and its root to the roots that
+     * clients are verified with.
+     */
+    private static TlsMaterial with(TlsMaterial usual, ExtenderCertificates tenYear) {
         TlsMaterial named =
                 new TlsMaterial(
-                        Buffer.buffer(lasting.server().certificatePem()),
-                        Buffer.buffer(lasting.server().keyPem()),
+                        Buffer.buffer(tenYear.server().certificatePem()),
+                        Buffer.buffer(tenYear.server().keyPem()),
                         Optional.empty());
         return new TlsMaterial(
                 usual.certificate(),
                 usual.key(),
-                usual.clientCa().map(roots -> roots.copy().appendString("\n" + lasting.rootPem())),
+                usual.clientCa().map(roots -> roots.copy().appendString("\n" + tenYear.rootPem())),
                 Map.of(ExtenderCertificates.SERVER_NAME, named));
     }
 
-    /** A Secret that does not exist holds nothing up: the leader may be of an older version. */
+    /**
+     * Whether the usual certificate is trusted, and the ten-year certificate is served if there is
+     * one. A Secret that does not exist does not delay readiness: the leader, which creates it, may
+     * be of an older version.
+     */
     @Override
     public boolean isTrusted(Optional<TlsMaterial> served) {
         return usual.isTrusted(served)

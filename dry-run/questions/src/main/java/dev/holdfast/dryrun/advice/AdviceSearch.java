@@ -91,11 +91,8 @@ final class AdviceSearch {
                     .filter(one -> one.holds().contains(goal.index()))
                     .forEach(found::add);
         }
-        if (goal.result() == Result.FAIL
-                && !found.isEmpty()
-                && found.stream()
-                        .filter(one -> one.givesUp().isEmpty())
-                        .allMatch(one -> isCostly(one.steps()))) {
+        boolean fails = goal.result() == Result.FAIL;
+        if (fails && !found.isEmpty() && lacksCheapFix(found)) {
             // What a larger goal needs may be far too much for this one.
             Optional<AdviceTrial> cheaper =
                     cheapest(unchanged, goal.index()).filter(trial -> !isCostly(trial.steps()));
@@ -105,38 +102,50 @@ final class AdviceSearch {
         Optional<Uncertainty> doubt = unchanged.groups().role().doubtOf(Result.HOLD);
         // If the role is uncertain, it never gets a yes. A change can then only turn a no into
         // unknown.
-        boolean mayHelp = doubt.isEmpty() || goal.result() == Result.FAIL;
-        if (found.isEmpty() && mayHelp && budget.take()) {
+        boolean resultCanImprove = doubt.isEmpty() || fails;
+        if (found.isEmpty() && resultCanImprove && budget.take()) {
             suggest(unchanged.goals().get(goal.index()), found);
         }
         List<Remark> notes = new ArrayList<>(goal.unknown());
         if (doubt.isPresent() && !found.isEmpty()) {
             notes.add(Remark.of("after that it is unknown: " + doubt.get().because()));
         }
-        boolean helpless =
-                goal.result() == Result.FAIL
-                        && found.stream().noneMatch(one -> one.givesUp().isEmpty());
-        Optional<String> obstacle =
-                helpless
-                        ? Optional.ofNullable(needs.get(goal.index()))
-                                .or(() -> NodeConstraints.note(unchanged, goal.goal()))
-                        : Optional.empty();
-        if (found.isEmpty() && helpless && !budget.take()) {
-            obstacle =
-                    obstacle.or(() ->
-                            Optional.of(
-                                    "the search for a fix reached its limit; holdfast advise -n NAMESPACE tries more changes"));
-        }
-        if (helpless) {
-            obstacle = obstacle.or(() -> CatchingUp.note(unchanged, goal.index()));
-        }
+        // A suggestion that gives up a guarantee, such as a smaller quorum, is no real fix.
+        boolean unfixed = fails && found.stream().noneMatch(one -> one.givesUp().isEmpty());
+        Optional<String> obstacle = unfixed ? whyNoFix(goal, found) : Optional.empty();
         obstacle.map(Remark::of).ifPresent(notes::add);
-        if (found.isEmpty() && helpless && obstacle.isEmpty()) {
+        if (found.isEmpty() && unfixed && obstacle.isEmpty()) {
             notes.add(Remark.of("no simple fix was found"));
         }
         return new GoalAdvice(goal.index(), goal.goal(), goal.result(), found, notes, obstacle);
     }
 
+    /**
+     * Returns what keeps a failing goal from being fixed, if that is known. If nothing was found,
+     * this spends one step of the budget, to learn whether the search ran out of steps.
+     */
+    private Optional<String> whyNoFix(GoalReport goal, List<Suggestion> found) {
+        Optional<String> obstacle =
+                Optional.ofNullable(needs.get(goal.index()))
+                        .or(() -> NodeConstraints.note(unchanged, goal.goal()));
+        boolean ranOutOfSteps = found.isEmpty() && !budget.take();
+        if (ranOutOfSteps) {
+            obstacle =
+                    obstacle.or(() ->
+                            Optional.of(
+                                    "the search for a fix reached its limit; holdfast advise -n NAMESPACE tries more changes"));
+        }
+        return obstacle.or(() -> CatchingUp.note(unchanged, goal.index()));
+    }
+
+    /** Whether each suggestion is costly or gives up a guarantee. */
+    private static boolean lacksCheapFix(List<Suggestion> suggestions) {
+        return suggestions.stream()
+                .filter(one -> one.givesUp().isEmpty())
+                .allMatch(one -> isCostly(one.steps()));
+    }
+
+    /** Whether some steps empty a member or add nodes. */
     private static boolean isCostly(List<AdviceStep> steps) {
         return empties(steps)
                 || steps.stream()
@@ -245,6 +254,10 @@ final class AdviceSearch {
                 .findFirst();
     }
 
+    /**
+     * Whether a trial makes a goal hold and keeps the role's other goals. If the goal still fails
+     * because of a database that the role depends on, this is noted in {@link #needs}.
+     */
     private boolean isEnough(AdviceTrial trial, int goal) {
         if (!trial.holds(goal) || !trial.keepsGoalsOf(unchanged)) {
             return false;
@@ -257,6 +270,7 @@ final class AdviceSearch {
         return answer.result() != Result.FAIL;
     }
 
+    /** Judges the goals of a trial together with the databases that the role depends on. */
     private static List<GoalReport> withNeeded(AdviceTrial trial) {
         return Survival.goals(trial.view(), trial.policy(), trial.roleIndex());
     }

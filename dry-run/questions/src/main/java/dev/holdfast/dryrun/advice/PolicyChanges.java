@@ -65,23 +65,28 @@ final class PolicyChanges {
     }
 
     /**
-     * Proposes to declare that the database chooses the holders of its data, and spreads them over
-     * racks.
+     * Proposes to declare that the database chooses which members hold each piece of data ({@code
+     * by: Any}), and spreads the copies over racks, as Cassandra and Kafka can. The rack is the
+     * first failure domain of the goal that is larger than a node.
      */
     private static Stream<Option> byRacks(AdviceTrial trial, int goal) {
         Role role = trial.role().role();
         Replication replication = role.replication();
-        boolean all = replication.sharing() == Replication.By.All;
-        if ((all || trial.policy().policy().generated())
-                && trial.role().all().size() - Bystanders.among(trial.role().all().values()).size()
-                        <= replication.factor()) {
+        boolean allHoldAll = replication.sharing() == Replication.By.All;
+        // With no more members than copies, the database has no holders to choose among. The
+        // factor of a generated policy may be just the number of its members.
+        if ((allHoldAll || trial.policy().policy().generated())
+                && memberCount(trial) <= replication.factor()) {
             return Stream.empty();
         }
         Map<String, Object> values = new LinkedHashMap<>();
-        if (all) {
+        if (allHoldAll) {
             values.put("by", "Any");
         }
-        if (all || (replication.sharing() == Replication.By.Any && replication.rack().isEmpty())) {
+        // A policy that names its replica groups or its rack already says how copies are spread.
+        boolean choosesWithoutRack =
+                replication.sharing() == Replication.By.Any && replication.rack().isEmpty();
+        if (allHoldAll || choosesWithoutRack) {
             role.survive().get(goal).lose().keySet().stream()
                     .filter(domain -> !domain.equals(Domain.NODE_NAME))
                     .findFirst()
@@ -92,6 +97,11 @@ final class PolicyChanges {
                 : edited(trial, Action.CorrectPolicy, "replication", values);
     }
 
+    /** Counts a role's pods without those that only share its labels, such as exporters. */
+    private static int memberCount(AdviceTrial trial) {
+        return trial.role().all().size() - Bystanders.among(trial.role().all().values()).size();
+    }
+
     private static Map<String, Object> rack(AdviceTrial trial, String domain) {
         Map<String, Object> rack = new LinkedHashMap<>();
         rack.put("domain", domain);
@@ -99,7 +109,7 @@ final class PolicyChanges {
         return rack;
     }
 
-    /** The label that gives every member its rack, if there is just one. */
+    /** Returns the label ending in {@code /rack} that all members have, if there is just one. */
     private static Set<String> rackLabels(AdviceTrial trial) {
         List<PodState> members = new ArrayList<>();
         trial.role().all().forEach((_, pod) -> members.add(pod));

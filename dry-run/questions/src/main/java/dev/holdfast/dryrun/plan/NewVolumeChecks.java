@@ -20,6 +20,12 @@ import java.util.Optional;
  * Predicts whether a replicating storage system can provision the new volumes of one StorageClass
  * and size, and how many copies they get. If there are too few, it says why, for example "only 2
  * nodes have a schedulable disk with room for 100Gi".
+ *
+ * <p>It compares two numbers with two sets of nodes, all from {@link CopyHosts}. The class asks for
+ * {@code wanted} copies, but the volume is created as soon as {@code needed} nodes take one, which
+ * may be fewer. The {@code possible} nodes have room for this volume alone: too few of them is a
+ * {@link #fault}. The {@code certain} nodes keep that room wherever the plan's other new volumes
+ * go: too few of them is only a {@link #doubt}.
  */
 final class NewVolumeChecks {
     private final ClusterView view;
@@ -27,6 +33,8 @@ final class NewVolumeChecks {
     private final long size;
     private final CopyHosts hosts;
     private final boolean roomIsKnown;
+
+    /** On how many nodes the volume can have a copy at best. */
     private final int copies;
 
     NewVolumeChecks(
@@ -67,9 +75,9 @@ final class NewVolumeChecks {
         if (!hosts.layout().has(Trait.ONLY_BESIDE_COPY)) {
             return Optional.empty();
         }
-        List<NodeState> homes = homesOf(pod);
+        List<NodeState> podNodes = nodesAdmitting(pod);
         List<String> togetherBy = hosts.layout().places().togetherBy();
-        return homes.isEmpty() || homes.stream().anyMatch(hosts.servesBy(hosts.possible()))
+        return podNodes.isEmpty() || podNodes.stream().anyMatch(hosts.servesBy(hosts.possible()))
                 ? Optional.empty()
                 : Optional.of(
                         ClassFault.of(
@@ -85,11 +93,14 @@ final class NewVolumeChecks {
                                                                         " and ", togetherBy)))));
     }
 
-    private List<NodeState> homesOf(PodState pod) {
+    private List<NodeState> nodesAdmitting(PodState pod) {
         return view.nodes().stream().filter(node -> NodeFit.admits(view, pod, node)).toList();
     }
 
-    /** Reports what is not certain about a volume that can be made for a pod. */
+    /**
+     * Reports how many copies a pod's new volume gets, and what about that is uncertain or assumed.
+     * For a volume that has no {@link #fault}.
+     */
     void doubt(PodState pod, PlanObjections objections) {
         String name = "StorageClass " + storageClass.name();
         if (hosts.certain().size() < hosts.needed()) {
@@ -97,7 +108,7 @@ final class NewVolumeChecks {
                     "whether the disks of " + name + " take all new volumes together");
         }
         if (hosts.layout().has(Trait.ONLY_BESIDE_COPY)
-                && !homesOf(pod).stream().allMatch(hosts.servesBy(hosts.certain()))) {
+                && !nodesAdmitting(pod).stream().allMatch(hosts.servesBy(hosts.certain()))) {
             objections.notModelled(
                     "whether the pod gets a node that takes a copy, as " + name + " needs");
         }
@@ -120,7 +131,9 @@ final class NewVolumeChecks {
                         .formatted(copies, hosts.wanted(), whyNoMoreCopies());
     }
 
-    /** Says why there are no more copies. */
+    /**
+     * Says what limits the number of copies: the nodes with room, or a rule of the StorageClass.
+     */
     private String whyNoMoreCopies() {
         VolumeLayout layout = hosts.layout();
         if (copies == hosts.possible().size()) {

@@ -23,19 +23,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An index of the volumes that have data on each node's disks, or may have. It is used before a
- * node is wiped.
+ * Finds the volumes that would lose data if a node's disks were wiped. The pods on the node do not
+ * tell: its disks may also hold a volume that no pod mounts, or that has lost its claim or its
+ * PersistentVolume. So creating this index looks at every volume of the cluster.
  *
- * <p>It starts from the volumes and not from the pods, so it also finds a volume that no pod
- * mounts, or that has lost its claim or its PersistentVolume. Creating it looks at every volume.
+ * <p>A volume whose nodes are known is listed under each of them. A volume that keeps its data on
+ * nodes, while nothing says on which, is called <i>unlocated</i> here. It counts for every node
+ * that may have the data.
  */
 final class NodeDisks {
     private final ClusterView view;
     private final Map<String, List<VolumeState>> byNode = new HashMap<>();
 
     /**
-     * The volumes with data whose nodes are unknown. Those with the same driver and node affinity
-     * hold up the same nodes, so the first by name stands for all.
+     * The unlocated volumes that hold data, by driver and node affinity. Volumes that agree in both
+     * may be on the same nodes, so the first by name stands for all.
      */
     private final Map<List<Object>, VolumeState> unlocated = new HashMap<>();
 
@@ -44,7 +46,7 @@ final class NodeDisks {
         view.forEachVolume(volume -> add(DataVolume.placed(view, volume)));
     }
 
-    /** Lists a volume under each node that has its data, or as one whose nodes are unknown. */
+    /** Lists a volume under each node that has its data, or as unlocated. */
     private void add(VolumeState volume) {
         List<String> nodes = nodesOf(volume).distinct().toList();
         nodes.forEach(node -> byNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(volume));
@@ -59,14 +61,17 @@ final class NodeDisks {
     }
 
     /**
-     * A local volume is also on the node of a pod that runs with it, whatever its affinity says.
+     * Returns the nodes that are known to have a volume's data. If the storage system does not list
+     * them, the node affinity tells. A local volume is also on the node of a pod that runs with it,
+     * whatever its affinity says.
      */
     private Stream<String> nodesOf(VolumeState volume) {
         if (volume.copies() instanceof Copies.Listed listed) {
             return listed.withData();
         }
+        boolean keptOutsideNodes = volume.copies() instanceof Copies.Elsewhere;
         boolean local =
-                !(volume.copies() instanceof Copies.Elsewhere)
+                !keptOutsideNodes
                         && (VolumeState.isOnANode(volume.driver())
                                 || (volume.copies() instanceof Copies.FromAffinity
                                         && NamedPlaces.of(volume.affinity())
@@ -81,7 +86,11 @@ final class NodeDisks {
                         .flatMap(pod -> pod.node().stream()));
     }
 
-    /** Whether a volume is known to keep its data on nodes, and nothing says on which. */
+    /**
+     * Whether a volume is known to keep its data on nodes, and nothing says on which. Either its
+     * storage system's list of copies cannot be read ({@link VolumeState#isUnlisted}), or it is a
+     * {@code local} or {@code hostPath} volume whose node affinity does not name the node.
+     */
     static boolean isUnlocated(VolumeState volume) {
         return volume.isUnlisted()
                 || (VolumeState.isOnANode(volume.driver())
@@ -90,7 +99,7 @@ final class NodeDisks {
                                         && volume.affinity().isEmpty())));
     }
 
-    /** Returns the volumes that are on a node or may be, by name. */
+    /** Returns the volumes that have data on a node or may have, sorted by name. */
     List<VolumeState> on(String name) {
         NodeState node = requireNonNull(view.node(name), name);
         return Stream.concat(
@@ -125,7 +134,8 @@ final class NodeDisks {
     }
 
     /**
-     * Kubernetes names such a claim after its pod and the pod's volume. Any other claim that is
+     * Whether a claim is that of a generic ephemeral volume, which is deleted with its pod.
+     * Kubernetes names such a claim after the pod and the pod's volume. Any other claim that is
      * being deleted may leave a retained volume behind.
      */
     private static boolean isEphemeral(ClusterView view, ClaimState claim) {

@@ -16,20 +16,32 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the records of {@link WipedNode} to a view of the cluster, so that no answer counts on a
- * copy that a drain has wiped.
+ * Keeps Holdfast from counting on a copy of a volume that {@code holdfast drain --replace} has
+ * wiped. A storage system may still list such a copy as healthy after the node has returned with an
+ * empty disk. The drain therefore records each node as a {@link WipedNode}, and this class turns
+ * those records into corrections of Holdfast's view of the cluster.
+ *
+ * <p>Three cases differ:
+ *
+ * <ul>
+ *   <li>A wiped copy that the storage system still trusts is shown as lost.
+ *   <li>A {@link DoubtfulCopy}, which may have been rebuilt from a wiped copy, is shown as unknown.
+ *   <li>A person who knows that the disks were kept can <i>vouch</i> for the node, with the label
+ *       {@link WellKnown#COPIES_INTACT}. The copies on that node then count again.
+ * </ul>
  */
 public final class WipedCopies {
-    /** Marks a view whose reader may not get the record. */
+    /** Marks a view whose user has no permission to read the records of wiped nodes. */
     public static final Change UNREAD =
             new Change.ListedPut(List.of(new ListedFact.WipedCopiesUnread()));
 
     private WipedCopies() {}
 
     /**
-     * Whether a drain must go on remembering a wiped node. Besides its copies, that is for
-     * snapshots that are still listed there, and for members that are filling an empty disk under
-     * an old claim.
+     * Whether a drain must go on remembering a wiped node. It must while the record has copies.
+     * Unless a person has vouched for the node, it also must until the node is back, while
+     * snapshots from before the wipe may be listed there, and while a database's pod may be filling
+     * the empty disk under an old claim.
      */
     public static boolean isNeeded(WipedNode wiped, ClusterView view) {
         return !wiped.hasNoCopies()
@@ -39,6 +51,10 @@ public final class WipedCopies {
                                 || isBeingFilled(wiped, view)));
     }
 
+    /**
+     * Whether a storage system still lists a snapshot or backing image from before the wipe on the
+     * node, or such a list could not be read.
+     */
     private static boolean mayListOldImages(WipedNode wiped, ClusterView view) {
         String linstor = DiskImage.Source.LINSTOR.driver();
         boolean unread =
@@ -60,6 +76,10 @@ public final class WipedCopies {
                                                         && image.isFromBefore(copy, wiped.at())));
     }
 
+    /**
+     * Whether a database's pod on the node may still be refilling a wiped volume. Its claim is
+     * older than the wipe, the volume is on this node only, and the wipe is recent.
+     */
     private static boolean isBeingFilled(WipedNode wiped, ClusterView view) {
         return wiped.at() > view.time().minus(DataVolume.TIME_TO_FILL).getEpochSecond()
                 && view.podsOn(wiped.node()).stream()
@@ -87,8 +107,8 @@ public final class WipedCopies {
     }
 
     /**
-     * Returns the changes that make a view show each wiped copy as lost, and each doubtful copy as
-     * unknown.
+     * Returns the changes that make a view show each wiped copy as lost, and each copy that may
+     * have been rebuilt from a wiped one as unknown.
      */
     public static List<Change.VolumePut> corrections(ClusterView view, List<WipedNode> all) {
         Map<String, VolumeState> corrected = new TreeMap<>();
@@ -125,8 +145,9 @@ public final class WipedCopies {
     }
 
     /**
-     * Marks a listed copy as failed. A local volume gets a node affinity that no node matches,
-     * because the node of that name now has another disk.
+     * Returns a volume in which a wiped copy is lost. A copy that the storage system lists is
+     * marked as failed. A local volume gets a node affinity that no node matches, because the node
+     * of that name now has another disk.
      */
     private static VolumeState withLostCopy(WipedNode wiped, WipedCopy lost, VolumeState volume) {
         if (volume.copies() instanceof Listed listed) {
