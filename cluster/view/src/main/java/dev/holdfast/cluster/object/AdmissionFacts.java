@@ -11,7 +11,12 @@ import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads the objects by which the API server changes or refuses new pods. */
+/**
+ * Reads the objects by which the API server changes or refuses new pods: LimitRanges,
+ * ResourceQuotas, PriorityClasses and some annotations of Namespaces. A manifest has not passed
+ * admission yet, so a dry run needs these to predict what its pods will request and where they may
+ * run.
+ */
 final class AdmissionFacts {
     /**
      * The annotations of a Namespace that OpenShift and the admission plugin PodNodeSelector read.
@@ -28,7 +33,10 @@ final class AdmissionFacts {
                 root.at("spec").at("limits").items().stream().map(AdmissionFacts::limit).toList());
     }
 
-    /** A manifest lacks the defaults of {@code SetDefaults_LimitRangeItem}. */
+    /**
+     * Reads one item of a LimitRange, and fills in the defaults of Kubernetes' {@code
+     * SetDefaults_LimitRangeItem}, which a manifest lacks.
+     */
     private static ListedFact.Limit limit(Field item) {
         Map<String, Long> min = PodRequests.amounts(item.at("min"));
         Map<String, Long> max = PodRequests.amounts(item.at("max"));
@@ -99,10 +107,12 @@ final class AdmissionFacts {
         }
     }
 
+    /** Whether a Namespace has OpenShift's annotation for the node selector of a project. */
     static boolean isProject(Field namespace) {
         return namespace.at("metadata").at("annotations").at(NODE_SELECTORS.getFirst()).isPresent();
     }
 
+    /** Returns the node selector that a Namespace's annotations add to each of its pods. */
     static Map<String, String> nodeSelector(Field namespace) {
         Map<String, String> selector = new TreeMap<>();
         for (String key : NODE_SELECTORS) {

@@ -3,11 +3,14 @@ package dev.holdfast.cluster.object;
 import dev.holdfast.view.NodeAffinity;
 import java.util.List;
 
-/** Reads a core/v1 NodeSelector: terms of which one must match a node. */
+/**
+ * Reads a core/v1 NodeSelector, as a pod's required node affinity and a PersistentVolume's node
+ * affinity have it. A node must match one of its terms.
+ */
 final class AffinityReader {
     private AffinityReader() {}
 
-    /** The affinity of a node selector; an absent one matches every node. */
+    /** Reads a node selector. An absent selector matches every node. */
     static NodeAffinity read(Field selector) {
         return SharedValues.of(
                 new NodeAffinity(

@@ -13,7 +13,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * A BackingImage of Longhorn. It names disks, and only Longhorn's Nodes tell where those are.
+ * A BackingImage of Longhorn: a disk image that volumes are based on. Longhorn keeps it as files on
+ * some disks, apart from the volumes' replicas, so wiping a node can destroy the last file. The
+ * object names only disks, and {@link #locate} finds their nodes from what Longhorn's Node objects
+ * say.
  *
  * @param deleted whether Longhorn is deleting it
  */
@@ -76,9 +79,9 @@ public record BackingImage(String name, boolean deleted, List<File> files) {
     }
 
     /**
-     * Returns which nodes have some images.
+     * Returns which nodes have the files of some images, or a failure if no node's disks are known.
      *
-     * @param disks by node and disk, the best state that a copy there can have
+     * @param disks by node and disk id, the best state that a copy on that disk can have
      */
     public static ListedFact locate(
             List<BackingImage> images, Map<String, Map<String, Copy.State>> disks) {

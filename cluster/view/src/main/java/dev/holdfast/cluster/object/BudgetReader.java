@@ -15,9 +15,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads policy/v1 PodDisruptionBudgets. */
+/**
+ * Reads policy/v1 PodDisruptionBudgets. A budget can refuse an eviction that Holdfast would allow,
+ * so a prediction of a drain has to know the budgets too.
+ */
 public final class BudgetReader {
-    /** Their resource. */
+    /** The API resource of PodDisruptionBudgets. */
     public static final ApiResource RESOURCE =
             new ApiResource("policy", "v1", "poddisruptionbudgets", "PodDisruptionBudget", true);
 
@@ -32,7 +35,10 @@ public final class BudgetReader {
         return id.kind().equals(RESOURCE.kind()) && id.group().equals(RESOURCE.group());
     }
 
-    /** The budgets among some objects. One with a mistake is named, and stops no answer. */
+    /**
+     * Reads the budgets among some objects. A malformed budget is left out, so that it stops no
+     * answer, and the result names the first such mistake.
+     */
     public static DisruptionBudgets among(Collection<? extends Map<?, ?>> objects) {
         List<DisruptionBudget> budgets = new ArrayList<>();
         List<String> mistakes = new ArrayList<>();
@@ -51,7 +57,7 @@ public final class BudgetReader {
     }
 
     /**
-     * One budget; empty if it can select no pod.
+     * Reads one budget; empty if it can select no pod.
      *
      * @throws MalformedObjectException when a field that is read has a wrong type
      */
@@ -90,6 +96,7 @@ public final class BudgetReader {
                 : Optional.empty();
     }
 
+    /** Returns a budget's counts; empty until its controller has seen the current generation. */
     private static Optional<Count> status(Field budget) {
         Field status = budget.at("status");
         int generation = budget.at("metadata").at("generation").number(0);

@@ -8,7 +8,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Reads a core/v1 PersistentVolumeClaim. */
+/**
+ * Reads a core/v1 PersistentVolumeClaim into the {@link ClaimState} that Holdfast keeps of it. It
+ * also predicts the claim that Kubernetes will make from a template, for a pod that does not exist
+ * yet.
+ */
 final class ClaimReader {
     private ClaimReader() {}
 
@@ -29,7 +33,11 @@ final class ClaimReader {
                 request(spec));
     }
 
-    /** The claim that a controller makes of a template. */
+    /**
+     * Returns the unbound claim that a controller would make from a claim template.
+     *
+     * @param ephemeral whether the template is that of a generic ephemeral volume
+     */
     static ClaimState made(
             String namespace,
             String name,
@@ -63,7 +71,10 @@ final class ClaimReader {
                         isCloned(spec)));
     }
 
-    /** A populator, the third kind of source, fills an ordinary new volume. */
+    /**
+     * Whether a claim is still to be cloned from another claim or a snapshot. A populator, the
+     * third kind of data source, fills an ordinary new volume.
+     */
     private static boolean isCloned(Field spec) {
         return !spec.at("volumeName").isPresent()
                 && Stream.of("dataSource", "dataSourceRef")
@@ -71,13 +82,14 @@ final class ClaimReader {
                         .anyMatch(Set.of("PersistentVolumeClaim", "VolumeSnapshot")::contains);
     }
 
-    /** For the spec of a claim or a volume. */
+    /** Whether the spec of a claim or a PersistentVolume asks for a raw block device. */
     static boolean isBlock(Field spec) {
         return spec.at("volumeMode").text().equals("Block");
     }
 
     /**
-     * A pod owns the claim of its generic ephemeral volume, and Kubernetes deletes both together.
+     * Whether a claim is being deleted, or will be with its pod. A pod owns the claim of its
+     * generic ephemeral volume, and Kubernetes deletes both together.
      */
     private static boolean goesWithItsPod(Field metadata) {
         return metadata.at("deletionTimestamp").isPresent()
@@ -85,7 +97,10 @@ final class ClaimReader {
                         .anyMatch(owner -> owner.at("kind").text().equals("Pod"));
     }
 
-    /** The deprecated annotation comes before the field, as in Kubernetes. */
+    /**
+     * Returns a claim's StorageClass. The deprecated annotation takes precedence over the field, as
+     * in Kubernetes.
+     */
     private static Optional<String> storageClass(Field claim) {
         return claim.at("metadata")
                 .at("annotations")

@@ -13,11 +13,16 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The parameters of a StorageClass, and which of them a reader has understood. What is left over
- * may affect the copies of a volume in a way that Holdfast does not know. For one thread.
+ * Tracks which parameters of a StorageClass Holdfast has understood. Any other parameter may change
+ * how many copies a new volume gets or where they go, so a prediction must not pass over it in
+ * silence.
+ *
+ * <p>A reader such as {@link LayoutReader} calls {@code take} or {@code require} for each parameter
+ * that it models, and {@code ignore} for the harmless ones. What is left over is {@link #unknown}.
+ * Values that the driver would refuse are {@link #invalid}. For one thread.
  */
 final class ClassParameters {
-    /** Kubernetes' own provisioner reads these, for every driver. */
+    /** The prefix of the parameters that Kubernetes' own provisioner reads, for every driver. */
     static final String OF_KUBERNETES = "csi.storage.k8s.io/";
 
     private static final int LONGEST_QUOTE = 60;
@@ -54,7 +59,10 @@ final class ClassParameters {
         return take(key, _ -> true);
     }
 
-    /** Returns a parameter if its value is one of these. Another value stays unknown. */
+    /**
+     * Returns a parameter if its value is among the modelled ones, and otherwise an empty text.
+     * Another value stays unknown.
+     */
     String take(String key, Set<String> modelled) {
         return take(key, modelled::contains);
     }
@@ -68,7 +76,10 @@ final class ClassParameters {
         return value;
     }
 
-    /** Returns a parameter of which the driver refuses all other values. */
+    /**
+     * Returns a parameter if the driver accepts its value. Otherwise it notes the parameter as
+     * invalid, and returns an empty text.
+     */
     String require(String key, Predicate<String> valid) {
         String value = take(key, valid);
         if (left.containsKey(key)) {
@@ -78,7 +89,10 @@ final class ClassParameters {
         return value;
     }
 
-    /** Notes a value that the driver refuses. Any other is still to be taken. */
+    /**
+     * Notes a parameter as invalid if the driver refuses its value. With any other value it is
+     * still to be taken.
+     */
     void refuse(String key, Predicate<String> wrong) {
         if (!take(key, wrong).isEmpty()) {
             invalid.add(quoted(key));
@@ -86,7 +100,8 @@ final class ClassParameters {
     }
 
     /**
-     * Notes that the driver refuses an empty value for these. For all others it counts as absent.
+     * Notes the given parameters as invalid if their value is empty. For all other parameters an
+     * empty value counts as absent.
      */
     void requireNotEmpty(String... keys) {
         Stream.of(keys).filter(empty::contains).forEach(key -> invalid.add(key + ": \"\""));
@@ -105,11 +120,12 @@ final class ClassParameters {
         }
     }
 
-    /** Those that nobody took, each as {@code key: value}. */
+    /** Returns the parameters that were neither taken nor ignored, each as {@code key: value}. */
     List<String> unknown() {
         return left.keySet().stream().map(this::quoted).toList();
     }
 
+    /** Returns the parameters whose values the driver would refuse. */
     List<String> invalid() {
         return List.copyOf(invalid);
     }

@@ -3,11 +3,15 @@ package dev.holdfast.cluster.object;
 import java.util.List;
 import java.util.Map;
 
-/** Reads objects of kinds that Kubernetes itself does not have. */
+/**
+ * Reads the custom resources of storage systems, such as Longhorn's Replicas. Which kinds these are
+ * depends on the configured storage profiles, so {@link ObjectReader} offers this reader every
+ * object of a kind that it does not know itself.
+ */
 public interface CustomReader {
-    /** Whether it reads objects like this. */
+    /** Whether this reader knows the kind of an object. */
     boolean reads(ObjectId id);
 
-    /** What an object says; nothing when it does not read it. */
+    /** Returns the facts that an object states; none if this reader does not know its kind. */
     List<StorageFact> read(ObjectId id, Map<?, ?> object);
 }

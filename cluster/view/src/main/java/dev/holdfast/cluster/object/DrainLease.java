@@ -21,8 +21,12 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The annotations of the Lease of {@code holdfast drain}. They are compressed: those of an object
- * may have 256 KiB, and a wave thousands of members and copies.
+ * Encodes and decodes what {@code holdfast drain} records in the annotations of its Lease, such as
+ * the volume copies that it has wiped. These records must outlive the command, so that later drains
+ * and other commands can read them.
+ *
+ * <p>The records are compressed. An object's annotations may have only 256 KiB, and the nodes that
+ * are drained together may have thousands of database pods and copies.
  */
 public final class DrainLease {
     public static final ObjectId ID =
@@ -32,7 +36,7 @@ public final class DrainLease {
                     WellKnown.DRAIN_LEASE_NAMESPACE,
                     WellKnown.DRAIN_LEASE);
 
-    /** Where the API server has the Leases of its namespace. */
+    /** The API path of the Leases in the namespace of the drain's Lease. */
     public static final String LEASES =
             "/apis/coordination.k8s.io/v1/namespaces/"
                     + WellKnown.DRAIN_LEASE_NAMESPACE
@@ -42,7 +46,10 @@ public final class DrainLease {
 
     private static final int MOST_BYTES = 32 << 20;
 
-    /** Leaves out an empty list, so that the usual record is written as in format 5. */
+    /**
+     * A Jackson mix-in for {@link WipedNode}. It leaves out an empty list of doubtful copies, so
+     * that the usual record is written as in format 5, which lacks that field.
+     */
     private interface WipedNodeFields {
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         @SuppressWarnings("unused") // Jackson reads its annotation.
@@ -56,7 +63,7 @@ public final class DrainLease {
 
     private DrainLease() {}
 
-    /** JSON, gzip and Base64. */
+    /** Writes records as JSON, compressed with gzip and encoded in Base64. */
     public static String encode(List<?> records) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (OutputStream zipped = new GZIPOutputStream(bytes)) {
@@ -67,7 +74,7 @@ public final class DrainLease {
         return Base64.getEncoder().encodeToString(bytes.toByteArray());
     }
 
-    /** Empty if the text is damaged. */
+    /** Reads what {@link #encode} wrote; empty if the text is damaged. */
     public static <T> Optional<List<T>> decode(String text, Class<T[]> type) {
         try (InputStream zipped =
                 new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(text)))) {
@@ -81,7 +88,8 @@ public final class DrainLease {
     }
 
     /**
-     * What drains have wiped; empty for the Lease of a release that did not record it.
+     * Returns the nodes that drains have wiped; empty for the Lease of a release that did not
+     * record them.
      *
      * @throws MalformedObjectException when the record is damaged
      */

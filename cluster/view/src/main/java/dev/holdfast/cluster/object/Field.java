@@ -11,18 +11,23 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A field of an object with the way to it. Absent fields read as Kubernetes' zero values; a value
- * of a wrong type is a {@link MalformedObjectException} that names the path.
+ * One field of a Kubernetes object that was parsed into plain maps and lists, together with the
+ * path that leads to it. Objects also come from files that people wrote, so a reader can rely on no
+ * field being there or having the right type.
+ *
+ * <p>With this class it can write {@code pod.at("spec").at("nodeName").text()} without checks. An
+ * absent field reads as Kubernetes' zero value. A value of a wrong type is a {@link
+ * MalformedObjectException} that names the path.
  *
  * @param value the plain value, null when absent
  */
 public record Field(@Nullable Object value, @Nullable Field parent, String name) {
-    /** The whole object. */
+    /** Returns a whole object as the field at which all paths begin. */
     public static Field root(Map<?, ?> object) {
         return new Field(object, null, "");
     }
 
-    /** A field of this object; absent when this is. */
+    /** Returns a field of this object. If this object is absent, so is the field. */
     public Field at(String field) {
         if (value instanceof Map<?, ?> object) {
             return new Field(object.get(field), this, field);
@@ -38,7 +43,10 @@ public record Field(@Nullable Object value, @Nullable Field parent, String name)
         return value != null;
     }
 
-    /** The text, empty when absent; one instance where several objects say the same. */
+    /**
+     * Returns the text, which is empty if the field is absent. Equal texts share one instance, to
+     * save memory.
+     */
     public String text() {
         if (value instanceof String text) {
             return SharedValues.of(text);
@@ -64,7 +72,7 @@ public record Field(@Nullable Object value, @Nullable Field parent, String name)
         return text;
     }
 
-    /** True or false, also as Python writes them; false when absent. */
+    /** Returns the truth value, also as Python spells it; false if the field is absent. */
     public boolean flag() {
         return value != null && YamlFlags.of(value).orElseThrow(() -> wrong("true or false"));
     }
@@ -132,7 +140,7 @@ public record Field(@Nullable Object value, @Nullable Field parent, String name)
         return items().stream().map(Field::text).toList();
     }
 
-    /** For example {@code spec.volumes[0].name}. */
+    /** Returns the path from the object's root, for example {@code spec.volumes[0].name}. */
     public String path() {
         if (parent == null) {
             return name;

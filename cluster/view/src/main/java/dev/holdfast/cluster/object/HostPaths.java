@@ -3,15 +3,26 @@ package dev.holdfast.cluster.object;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Which of a pod's hostPath volumes may hold the data of a database. */
+/**
+ * Tells which of a pod's hostPath volumes may hold the data of a database. Such data stays behind
+ * when the pod moves to another node. But most hostPath volumes belong to agents that read logs or
+ * sockets, and hold no data of their own. The kind of the pod's controller and the path tell the
+ * two apart.
+ */
 enum HostPaths {
-    /** None: the pod has a claim for its data. */
+    /** No hostPath volume holds data, because the pod has a claim for that. */
     NONE,
-    /** None, unless a policy says that the pod is a member: most pods of its kind are agents. */
+    /**
+     * No hostPath volume holds data, unless a policy selects the pod as a member of a database.
+     * Most pods with this kind of controller, such as a DaemonSet, are agents.
+     */
     OF_MEMBERS,
-    /** Those outside the directories of the system: most Deployments with a hostPath are agents. */
+    /**
+     * Only hostPath volumes outside the system's directories may hold data, because most
+     * Deployments with a hostPath are agents.
+     */
     OWN,
-    /** All: a StatefulSet may use a raw device, too. */
+    /** Every hostPath volume may hold data: a StatefulSet may use a raw device, too. */
     ALL;
 
     private static final List<String> SYSTEM =
@@ -33,9 +44,9 @@ enum HostPaths {
                     "/boot/");
 
     /**
-     * Those of a pod without claims.
+     * Returns the case that applies to a pod without claims.
      *
-     * @param owner the kind of what controls it, empty if nothing does
+     * @param owner the kind of the pod's controller, empty if it has none
      */
     static HostPaths of(String owner) {
         return switch (owner) {
@@ -45,7 +56,7 @@ enum HostPaths {
         };
     }
 
-    /** Whether a pod may write to one of them. */
+    /** Whether a pod may write to a hostPath volume that counts as data. */
     boolean haveData(Field spec) {
         return switch (this) {
             case NONE, OF_MEMBERS -> false;
@@ -56,12 +67,14 @@ enum HostPaths {
     }
 
     /**
-     * Whether the data of a member stays on its node. A directory of the system is no such sign.
+     * Whether the pod, if it is a member of a database, keeps its data on its node. A hostPath to a
+     * directory of the system is no sign of that.
      */
     boolean outlivePod(Field spec) {
         return this != NONE && written(spec).anyMatch(path -> !isSystem(path));
     }
 
+    /** Returns the host paths that a pod may write to, each with a slash appended. */
     private static Stream<String> written(Field spec) {
         return spec.at("volumes").items().stream()
                 .filter(volume -> volume.at("hostPath").isPresent() && isWritable(spec, volume))

@@ -17,12 +17,18 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads the parameters of a StorageClass that tell how many copies a new volume gets, and where.
- * For each driver, a parameter is modelled, or listed as one that cannot affect the copies. Any
- * other is {@linkplain VolumeLayout#unknown unknown}.
+ * Reads the parameters of a StorageClass that tell how many copies a new volume gets, and where. A
+ * dry run needs this for a volume that does not exist yet, and so has no copies to look at.
+ *
+ * <p>Each driver has its own parameters; those of Longhorn, LINSTOR, Mayastor, Portworx and Ceph
+ * are known. A parameter is either modelled, or listed as harmless because it cannot affect the
+ * copies. Any other is {@linkplain VolumeLayout#unknown unknown}.
  */
 final class LayoutReader {
-    /** From longhorn-manager, {@code csi/util.go} and {@code csi/node_server.go}. */
+    /**
+     * Longhorn's harmless parameters, from longhorn-manager's {@code csi/util.go} and {@code
+     * csi/node_server.go}.
+     */
     private static final String HARMLESS_IN_LONGHORN =
             """
             fsType mkfsParams nfsOptions recurringJobs strictTopology backupTargetName
@@ -30,14 +36,17 @@ final class LayoutReader {
             shareType shareManagerTolerations
             """;
 
-    /** From mayastor-control-plane, {@code csi-driver/src/context.rs}. */
+    /**
+     * Mayastor's harmless parameters, from mayastor-control-plane's {@code
+     * csi-driver/src/context.rs}.
+     */
     private static final String HARMLESS_IN_MAYASTOR =
             """
             fsType fsId ioTimeout nvme* cloneFsIdAsVolumeId maxSnapshots quiesceFs formatOptions
             overrideGlobalFormatOpts
             """;
 
-    /** From openstorage, {@code api/spec/spec_handler.go}. */
+    /** Portworx's harmless parameters, from openstorage's {@code api/spec/spec_handler.go}. */
     private static final String HARMLESS_IN_PORTWORX =
             """
             fs block_size queue_depth size secure sticky compressed dedupe journal nodiscard auto_fstrim
@@ -46,7 +55,10 @@ final class LayoutReader {
             io_priority priority_io shared sharedv4* snapshotschedule.stork.libopenstorage.org/*
             """;
 
-    /** From ceph-csi, {@code docs/rbd/deploy.md} and {@code docs/cephfs/deploy.md}. */
+    /**
+     * Ceph's harmless parameters, from ceph-csi's {@code docs/rbd/deploy.md} and {@code
+     * docs/cephfs/deploy.md}.
+     */
     private static final String HARMLESS_IN_CEPH =
             """
             volumeNamePrefix snapshotNamePrefix mounter encrypt* integrityMode imageFeatures imageFormat
@@ -59,7 +71,7 @@ final class LayoutReader {
     private static final Set<String> FRONTENDS = Set.of("blockdev", "iscsi");
     private static final Set<String> FRONTENDS_OF_V2 = Set.of("blockdev", "nvmf", "ublk");
 
-    /** What Go's strconv.ParseBool takes. */
+    /** The spellings that Go's {@code strconv.ParseBool} reads as true. */
     private static final Set<String> TRUE = Set.of("1", "t", "T", "true", "True", "TRUE");
 
     private static final Set<String> FALSE = Set.of("0", "f", "F", "false", "False", "FALSE");
@@ -88,7 +100,7 @@ final class LayoutReader {
         };
     }
 
-    /** Longhorn takes a zone without a replica first. */
+    /** Reads a class of Longhorn, which prefers a zone that has no replica yet. */
     private static VolumeLayout longhorn(ClassParameters given) {
         given.ignore(HARMLESS_IN_LONGHORN);
         given.requireNotEmpty("numberOfReplicas", "dataLocality");
@@ -138,7 +150,10 @@ final class LayoutReader {
         return layout(VolumeLayout.LONGHORN, copies, traits, places, given);
     }
 
-    /** These do not affect the copies, but Longhorn makes no volume if it cannot parse one. */
+    /**
+     * Checks the parameters that do not affect the copies, but with which Longhorn makes no volume
+     * if it cannot parse one.
+     */
     private static void checkHarmlessValues(ClassParameters given, boolean v2) {
         given.require("frontend", (v2 ? FRONTENDS_OF_V2 : FRONTENDS)::contains);
         given.require(
@@ -158,7 +173,8 @@ final class LayoutReader {
     }
 
     /**
-     * Longhorn splits at commas only. A tag is a qualified name, so no disk has one with a space.
+     * Reads a list of node or disk tags. Longhorn splits it at commas only. A tag is a qualified
+     * name, so no disk has one with a space.
      */
     private static List<String> tags(ClassParameters given, String key) {
         given.refuse(key, list -> !Stream.of(list.split(",", -1)).allMatch(TAG.asMatchPredicate()));
@@ -186,7 +202,10 @@ final class LayoutReader {
         return layout(VolumeLayout.MAYASTOR, copies, traits, Places.ANY, given);
     }
 
-    /** Portworx takes a zone without a replica first (its page "Topology awareness"). */
+    /**
+     * Reads a class of Portworx, which prefers a zone that has no replica yet (see its page
+     * "Topology awareness").
+     */
     private static VolumeLayout portworx(ClassParameters given) {
         given.ignore(HARMLESS_IN_PORTWORX);
         given.requireNotEmpty("repl");
@@ -200,7 +219,10 @@ final class LayoutReader {
                 given);
     }
 
-    /** The pool decides about the copies, and a preset judges it. */
+    /**
+     * Reads only which Ceph cluster and pool a class uses. The pool decides about the copies, and a
+     * preset judges the pool.
+     */
     private static VolumeLayout ceph(ClassParameters given) {
         given.ignore(HARMLESS_IN_CEPH);
         Map<String, String> place = new HashMap<>();

@@ -15,12 +15,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Reads a StorageClass of LINSTOR, as linstor-csi does in {@code pkg/volume/parameter.go}. The
- * driver takes its own keys in any letter case, with or without its name before them.
+ * Reads from a StorageClass of LINSTOR how many copies a new volume gets, which nodes may take
+ * them, and from where a pod can reach them. A dry run needs this for a volume that does not exist
+ * yet.
+ *
+ * <p>It follows {@code pkg/volume/parameter.go} of linstor-csi. That driver accepts its own keys in
+ * any letter case, with or without its name as a prefix.
  */
 public final class LinstorLayout {
     static final String DRIVER = "linstor.csi.linbit.com";
 
+    /** The parameters that cannot affect the copies. */
     private static final String HARMLESS =
             """
             disklessstoragepool resourcegroup encryption fsopts mountopts postmountxfsopts usepvcname
@@ -98,6 +103,7 @@ public final class LinstorLayout {
         return LayoutReader.layout(VolumeLayout.LINSTOR, copies, traits, places, given);
     }
 
+    /** Returns one spelling for all the ways in which a class may write a parameter's key. */
     private static String key(String spelt) {
         String plain = spelt.replaceFirst("^(property\\.)?" + Pattern.quote(DRIVER) + "/", "");
         if (plain.contains("/") || spelt.startsWith("property.")) {
@@ -112,7 +118,10 @@ public final class LinstorLayout {
         return LayoutReader.words(layers).stream().anyMatch("drbd"::equalsIgnoreCase);
     }
 
-    /** A label with a value selects or avoids nodes, which is not modelled. */
+    /**
+     * Reads a parameter that lists label keys. A label with a value selects or avoids nodes, which
+     * is not modelled, so such a parameter stays unknown.
+     */
     private static List<String> labels(ClassParameters given, String key) {
         return LayoutReader.words(
                         given.take(

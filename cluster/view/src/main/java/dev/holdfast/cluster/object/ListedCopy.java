@@ -6,11 +6,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A copy as its own object tells of it. Its disk and its peers may still make it worse.
+ * A copy (replica) of a volume, as the storage system's object for that copy describes it. This is
+ * not the last word: a copy may call itself healthy while its disk has failed or it is cut off from
+ * its peers. Its final state is decided later, from all objects of the volume.
  *
- * @param copy by the node name that the storage system uses, which is empty while it has none
+ * @param copy its state and its node, by the storage system's name for that node. The name is empty
+ *     while the copy has no node
  * @param disk the id of its disk, or empty
- * @param client whether it has neither data nor a vote, and only switches the quorum on
+ * @param client whether the host only uses the volume. It has neither data nor a vote, but its
+ *     presence switches the volume's quorum on
  * @param onlyIfAlone whether its state holds only if the volume has no other copy
  * @param deleted whether the storage system is deleting it
  * @param quorum how many copies the volume needs, where the storage system states that

@@ -16,12 +16,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads what only the commands want to know of an object. */
+/**
+ * Reads the {@link ListedFact}s of an object: details that Holdfast's commands list once to predict
+ * Kubernetes more exactly, and that the running service does not watch. Examples are quotas,
+ * VolumeAttachments, and the free space that a CSI driver reports.
+ */
 public final class ListedFactReader {
     private ListedFactReader() {}
 
     /**
-     * Empty if the object says nothing of that.
+     * Returns the fact that an object states; empty if it states none that the commands use.
      *
      * @throws MalformedObjectException when a field that is read has a wrong type
      */
@@ -121,7 +125,11 @@ public final class ListedFactReader {
                 : Optional.empty();
     }
 
-    /** Longhorn's other contents are snapshots inside replicas, or backups outside the cluster. */
+    /**
+     * Reads a VolumeSnapshotContent whose data is on the disks of nodes. For Longhorn that is only
+     * a backing image ({@code bi://}). Its other contents are snapshots inside replicas, or backups
+     * outside the cluster.
+     */
     private static Optional<ListedFact> snapshotContent(Field root) {
         return DiskImage.Source.of(List.of(root.at("spec").at("driver").text()))
                 .filter(source ->
@@ -134,7 +142,10 @@ public final class ListedFactReader {
                                 source, Printable.escape(Metadata.name(root))));
     }
 
-    /** A pool that is faulted or not reached has no room. */
+    /**
+     * Reads the size and the free space of a Mayastor DiskPool. A pool that is faulted or not
+     * reached has no room.
+     */
     private static Optional<ListedFact> diskPool(Field root) {
         Field status = root.at("status");
         boolean serves = Set.of("Online", "Degraded").contains(status.at("pool_status").text());
@@ -167,7 +178,7 @@ public final class ListedFactReader {
                                         Metadata.name(root), List.of(zones.split("__", -1))));
     }
 
-    /** A PersistentVolume that waits for a claim. */
+    /** Reads a PersistentVolume that waits for a claim. */
     public static ListedFact free(Field root) {
         Field spec = root.at("spec");
         PersistentVolume volume = VolumeReader.read(root);
@@ -183,7 +194,11 @@ public final class ListedFactReader {
                 volume.claim());
     }
 
-    /** A dump of 0.4.0 has only the label for locality. */
+    /**
+     * Reads a Namespace's labels, and what admission adds to its pods. Empty if the label for
+     * locality is its only one: a dump of release 0.4.0 keeps no other, so the real labels are
+     * unknown.
+     */
     private static Optional<ListedFact> namespace(Field root) {
         Map<String, String> labels = new HashMap<>(root.at("metadata").at("labels").texts());
         if (labels.keySet().equals(Set.of(WellKnown.LOCALITY))) {
@@ -199,7 +214,10 @@ public final class ListedFactReader {
                         AdmissionFacts.isProject(root)));
     }
 
-    /** With a partition, a deleted pod may come back with the old revision. */
+    /**
+     * Reads how far a StatefulSet's update is. With a partition, a deleted pod may come back with
+     * the old revision.
+     */
     private static ListedFact status(ObjectId id, Field root) {
         long partition =
                 root.at("spec").at("updateStrategy").at("rollingUpdate").at("partition").number(0);

@@ -13,8 +13,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads where Longhorn can put the replicas of a new volume. Its storage profile reads the replicas
- * that exist.
+ * Reads where Longhorn can put the replicas of a new volume: the schedulable disks with their sizes
+ * and tags, the settings for placement, and the volumes that Longhorn could not schedule. A dry run
+ * needs these to predict whether a new claim gets its volume. The replicas that already exist are
+ * read elsewhere, by Longhorn's storage profile.
  */
 final class LonghornFacts {
     private static final Set<String> SETTINGS =
@@ -30,7 +32,10 @@ final class LonghornFacts {
 
     private LonghornFacts() {}
 
-    /** Returns empty if the sizes are missing, as in an older dump. */
+    /**
+     * Reads the schedulable disks of a Longhorn Node. Returns empty if their sizes are missing, as
+     * in an older dump.
+     */
     static Optional<ListedFact> disks(Field node) {
         Field statuses = node.at("status").at("diskStatus");
         if (!(statuses.value() instanceof Map<?, ?> byName)) {
@@ -70,7 +75,10 @@ final class LonghornFacts {
                         Metadata.name(setting), ofEngine("v1", value), ofEngine("v2", value)));
     }
 
-    /** A setting may have a value for each data engine, as JSON. */
+    /**
+     * Returns a setting's value for one data engine. The setting has either one value for all
+     * engines, or JSON with a value for each.
+     */
     private static String ofEngine(String engine, String value) {
         Matcher own = Pattern.compile('"' + engine + "\" *: *\"?([-\\w]+)").matcher(value);
         return own.find() ? own.group(1) : value;
@@ -84,7 +92,10 @@ final class LonghornFacts {
                                 Printable.escape(condition.at("message").text())));
     }
 
-    /** The conditions of v1beta1 are no list, and are not read. */
+    /**
+     * Returns the condition of a type if its status is False. In Longhorn's v1beta1 the conditions
+     * are no list, and are not read.
+     */
     private static Optional<Field> falseCondition(Field status, String type) {
         return status.at("conditions").value() instanceof List<?>
                 ? status.at("conditions").items().stream()

@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads of metadata that several kinds share. */
+/**
+ * Reads what objects of many kinds have in the same form: the name, the namespace, status
+ * conditions and timestamps.
+ */
 final class Metadata {
     /** A time as the API server writes it. */
     private static final Pattern USUAL =
@@ -28,8 +31,8 @@ final class Metadata {
     }
 
     /**
-     * The value of a condition's status (True, False, Unknown), absent when there is no such
-     * condition.
+     * Returns the entry of {@code status.conditions} that has a type, or an absent field if there
+     * is none.
      */
     static Field condition(Field object, String type) {
         Field conditions = object.at("status").at("conditions");
@@ -41,6 +44,7 @@ final class Metadata {
         return new Field(null, conditions, "[type=" + type + "]");
     }
 
+    /** Whether a condition's status is True, and not False, Unknown or absent. */
     static boolean isTrue(Field condition) {
         Field status = condition.at("status");
         // Without its quotes, YAML reads the word as a truth value.
@@ -63,7 +67,10 @@ final class Metadata {
         }
     }
 
-    /** The general parser takes a fifth of the time for a pod. */
+    /**
+     * Parses a time. The usual form is parsed by hand, because the JDK's general parser takes a
+     * fifth of the time that it takes to read a pod.
+     */
     private static long seconds(String time) {
         Matcher usual = USUAL.matcher(time);
         if (!usual.matches()) {

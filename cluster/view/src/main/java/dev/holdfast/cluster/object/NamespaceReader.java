@@ -4,11 +4,15 @@ import dev.holdfast.policy.WellKnown;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads a core/v1 Namespace. */
+/**
+ * Reads the two labels by which a user switches Holdfast on for a core/v1 Namespace. {@link
+ * WellKnown#PROTECT} has Holdfast generate policies for the databases there, and {@link
+ * WellKnown#LOCALITY} has it put pods beside the copies of their volumes.
+ */
 public final class NamespaceReader {
     private NamespaceReader() {}
 
-    /** What its plain tree says. */
+    /** Reads both labels of a Namespace, and whether it is being deleted. */
     public static ObservedObject read(Map<?, ?> object) {
         Field metadata = Field.root(object).at("metadata");
         return new ObservedObject.OfNamespace(
@@ -17,7 +21,10 @@ public final class NamespaceReader {
                 metadata.at("deletionTimestamp").isPresent());
     }
 
-    /** Questions need only the label for locality. Empty without it. */
+    /**
+     * Reads only the label for locality, which is all that a dry run needs. Empty without that
+     * label.
+     */
     static Optional<ObservedObject> forQuestions(Field root) {
         return label(root.at("metadata"), WellKnown.LOCALITY)
                 .map(value ->

@@ -14,14 +14,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads what kube-scheduler asks of a node for a pod. Every field that one of its filters looks at
- * is either followed, here or by {@link PodReader}, or named as not modelled (kube-scheduler 1.37,
- * {@code pkg/scheduler/framework/plugins}).
+ * Reads what kube-scheduler asks of a node for a pod: resources, host ports, pod affinity and
+ * topology spread. Holdfast needs this to predict where a pod can run, and a rule that it
+ * overlooked would make it promise a node that the pod never gets.
+ *
+ * <p>So every field that a filter of kube-scheduler looks at is either followed, here or by {@link
+ * PodReader}, or named as not modelled (kube-scheduler 1.37, {@code
+ * pkg/scheduler/framework/plugins}).
  */
 final class NeedsReader {
     private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
 
-    /** Volumes that no node lacks, and those that are claims. */
+    /**
+     * The fields of a pod's volume that need no further check here: its name, the sources that
+     * every node can provide, and claims.
+     */
     private static final Set<String> ANYWHERE =
             Set.of(
                     "name",
@@ -100,7 +107,10 @@ final class NeedsReader {
                 .toList();
     }
 
-    /** Empty when one of them cannot be read. An empty selector counts no pod. */
+    /**
+     * Reads the topology spread constraints that can exclude a node. Returns none if one of them
+     * cannot be read. An empty selector counts no pod.
+     */
     private static List<PodNeeds.Spread> spread(Field spec, Map<String, String> labels) {
         List<PodNeeds.Spread> spread = new ArrayList<>();
         for (Field one : hardSpread(spec)) {
@@ -122,7 +132,7 @@ final class NeedsReader {
         return spread;
     }
 
-    /** Empty when one of them cannot be read. */
+    /** Reads pod affinity or anti-affinity terms. Returns none if one of them cannot be read. */
     private static List<PodNeeds.AffinityTerm> terms(
             List<Field> terms, Map<String, String> labels) {
         if (terms.isEmpty()) {
@@ -147,14 +157,17 @@ final class NeedsReader {
                                                         .filter(_ -> namespaces.isPresent()))));
     }
 
-    /** Empty when it cannot be read. One that is absent selects nothing. */
+    /** Reads a label selector; empty if it cannot be read. An absent selector selects nothing. */
     static Optional<LabelSelector> selector(Field selector) {
         return selector.value() instanceof Map<?, ?> given
                 ? Optional.ofNullable(SELECTOR.read(given, new ArrayList<>()))
                 : Optional.of(LabelSelector.NOTHING).filter(_ -> !selector.isPresent());
     }
 
-    /** The API server adds these to the selector of a pod, but not to that of a template. */
+    /**
+     * Adds a term's {@code matchLabelKeys} and {@code mismatchLabelKeys} to its selector. The API
+     * server does so for a pod, but not for a template.
+     */
     private static LabelSelector withKeys(
             LabelSelector selector, Field term, Map<String, String> labels) {
         List<LabelSelector.Requirement> all = new ArrayList<>(selector.matchExpressions());
@@ -205,7 +218,10 @@ final class NeedsReader {
         return found;
     }
 
-    /** On the host's network every port is one, which a template does not say. */
+    /**
+     * Returns a pod's host ports as {@code address/protocol/port}. With {@code hostNetwork} every
+     * container port is a host port, which a template does not say.
+     */
     private static Set<String> hostPorts(Field spec) {
         List<Field> containers = new ArrayList<>(spec.at("containers").items());
         for (Field container : spec.at("initContainers").items()) {

@@ -9,7 +9,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Reads a core/v1 Node. */
+/**
+ * Reads a core/v1 Node into the {@link NodeState} that Holdfast keeps of it: its labels, taints,
+ * readiness and allocatable resources. It also reads which CSI drivers a node has, from its
+ * CSINode.
+ */
 final class NodeReader {
     private NodeReader() {}
 
@@ -40,7 +44,10 @@ final class NodeReader {
                 node.at("metadata").at("deletionTimestamp").isPresent());
     }
 
-    /** When its condition Ready last changed, in seconds since the epoch; 0 when unknown. */
+    /**
+     * Returns when a node's condition Ready last changed, in seconds since the epoch; 0 when
+     * unknown.
+     */
     static long changed(Field node) {
         return Metadata.seconds(Metadata.condition(node, "Ready").at("lastTransitionTime"));
     }
@@ -53,7 +60,10 @@ final class NodeReader {
                         .collect(Collectors.toUnmodifiableSet()));
     }
 
-    /** A mark that cannot be read holds nobody, and does not hide the node. */
+    /**
+     * Reads the annotations by which a drain reserves the node's zone and rack for the pods that it
+     * evicted. Malformed annotations reserve nothing, and are no error, which would hide the node.
+     */
     private static NodeState.Drained drained(Field annotations) {
         if (annotations.value() instanceof Map
                 && annotations.at(WellKnown.DRAINED_MEMBERS).value() instanceof String members

@@ -5,15 +5,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which object: API group (empty for core), kind, namespace (empty for cluster-wide kinds) and
- * name. Versions of one group are the same objects.
+ * Identifies a Kubernetes object. The API version is left out, because all versions of a group
+ * serve the same objects.
+ *
+ * @param group the API group, empty for the core group
+ * @param namespace empty for cluster-wide kinds
  */
 public record ObjectId(String group, String kind, String namespace, String name)
         implements Comparable<ObjectId> {
 
     /**
-     * The identity that an object states, without a look at anything else; what is missing or of a
-     * wrong type is empty.
+     * Returns the identity that an object states, without validating the object. A part that is
+     * missing or of a wrong type is empty.
      */
     public static ObjectId of(Map<?, ?> object) {
         Map<?, ?> metadata = object.get("metadata") instanceof Map<?, ?> map ? map : Map.of();
@@ -29,7 +32,10 @@ public record ObjectId(String group, String kind, String namespace, String name)
         return new ObjectId(resource.group(), resource.kind(), namespace, name);
     }
 
-    /** The group of {@code group/version} or {@code v1}. */
+    /**
+     * Returns the group of an {@code apiVersion}: {@code apps} for {@code apps/v1}, and empty for
+     * {@code v1}.
+     */
     public static String group(String apiVersion) {
         int slash = apiVersion.indexOf('/');
         return slash < 0 ? "" : apiVersion.substring(0, slash);
@@ -39,7 +45,7 @@ public record ObjectId(String group, String kind, String namespace, String name)
         return value instanceof String text ? text : "";
     }
 
-    /** Whether it is of this group and kind. */
+    /** Whether the object is of this group and kind. */
     public boolean is(String otherGroup, String otherKind) {
         return kind.equals(otherKind) && group.equals(otherGroup);
     }
@@ -62,7 +68,7 @@ public record ObjectId(String group, String kind, String namespace, String name)
         return type() + " " + (namespace.isEmpty() ? "" : namespace + "/") + name;
     }
 
-    /** Whether it is an object of a resource, in any version. */
+    /** Whether the object belongs to a resource, in any version. */
     public boolean is(ApiResource resource) {
         return is(resource.group(), resource.kind());
     }

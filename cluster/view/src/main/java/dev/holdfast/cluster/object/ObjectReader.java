@@ -15,7 +15,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.slf4j.LoggerFactory;
 
-/** Reads an object of any kind that rules know; the same for dumps and watches. */
+/**
+ * Turns a Kubernetes object, parsed into plain maps and lists, into the small record that Holdfast
+ * keeps of it. It chooses the reader by the object's kind.
+ *
+ * <p>Objects come from the watches of a running cluster, or from a dump: a file with the output of
+ * {@code kubectl get}. Both go through this class, so that they lead to the same answers.
+ */
 public final class ObjectReader {
     /** {@link ObjectId#type()} of a policy. */
     public static final String POLICY = DataPlacementPolicy.KIND + "." + DataPlacementPolicy.GROUP;
@@ -66,13 +72,14 @@ Pod.status.conditions lastProbeTime observedGeneration
     private final CustomReader storage;
     private final boolean software;
 
-    /** Reads storage systems' objects with this reader. */
+    /** Creates a reader that hands the objects of storage systems to {@code storage}. */
     public ObjectReader(CustomReader storage) {
         this(storage, false);
     }
 
     /**
-     * @param software whether to read what pods run, too: only presets want to know
+     * @param software whether to read the images, commands and environment of pods, too. Only
+     *     presets need these, to recognise databases
      */
     public ObjectReader(CustomReader storage, boolean software) {
         this.storage = storage;
@@ -84,7 +91,10 @@ Pod.status.conditions lastProbeTime observedGeneration
         return NAMESPACED.contains(id.type());
     }
 
-    /** The identity of an object; objects in files may leave out the namespace {@code default}. */
+    /**
+     * Returns the identity of an object. An object in a file may leave out the namespace {@code
+     * default}, which is filled in here.
+     */
     public static ObjectId id(Map<?, ?> object) {
         ObjectId stated = ObjectId.of(object);
         return stated.namespace().isEmpty() && NAMESPACED.contains(stated.type())
@@ -93,9 +103,9 @@ Pod.status.conditions lastProbeTime observedGeneration
     }
 
     /**
-     * What an object says.
+     * Reads one object.
      *
-     * @param object its plain tree, with apiVersion and kind
+     * @param object the parsed object, with apiVersion and kind
      * @return empty when nothing is read of its kind
      * @throws MalformedObjectException when a field that is read has a wrong type, a policy does
      *     not decode, or a reader fails in a way that nobody thought of
@@ -169,7 +179,10 @@ Pod.status.conditions lastProbeTime observedGeneration
                 : read;
     }
 
-    /** A policy or a report that nobody reads would protect nothing, and nobody would know. */
+    /**
+     * Refuses a policy or a DataReport whose group or kind is misspelled. If it were skipped like
+     * other unknown kinds, it would protect nothing, and nobody would know.
+     */
     private static void refuseMisspelled(ObjectId id) {
         // Other groups may have a kind with the report's plain name.
         if (id.kind().equals(DataPlacementPolicy.KIND)

@@ -14,7 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What one object says that rules may want to know. */
+/**
+ * What Holdfast keeps of one Kubernetes object after reading it, with one record for each kind. A
+ * cluster's objects are too large to keep whole, so most records have only the fields that
+ * decisions depend on. The view of the cluster is built from these records.
+ */
 public sealed interface ObservedObject {
     /**
      * A core/v1 Node.
@@ -48,12 +52,12 @@ public sealed interface ObservedObject {
     /**
      * A core/v1 Namespace.
      *
-     * @param protect the value of its label for that
+     * @param protect the value of its label {@code holdfast.dev/protect}
      */
     record OfNamespace(Optional<String> protect, Optional<String> locality, boolean terminating)
             implements ObservedObject {}
 
-    /** The Lease of {@code holdfast drain}. */
+    /** The Lease of {@code holdfast drain}, with the nodes whose disks drains have wiped. */
     record OfDrains(List<WipedNode> wiped) implements ObservedObject {}
 
     /** A BackingImage of Longhorn. */
@@ -62,7 +66,7 @@ public sealed interface ObservedObject {
     /** An object of which only the commands read something. */
     record OfListed(ListedFact fact) implements ObservedObject {}
 
-    /** A policy. */
+    /** A DataPlacementPolicy. */
     record OfPolicy(DataPlacementPolicy policy) implements ObservedObject {}
 
     /** A DataReport. */
@@ -75,6 +79,6 @@ public sealed interface ObservedObject {
         }
     }
 
-    /** An object that nothing is read of here, and that somebody wants as it is. */
+    /** An object that is passed on unread, because the caller wants all of it. */
     record OfOther(Map<?, ?> object) implements ObservedObject {}
 }

@@ -5,11 +5,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Reads of a core/v1 Pod what two schedulers need to share a node. */
+/**
+ * Reads a core/v1 Pod for the check of a binding. Two schedulers do not know of each other's
+ * decisions, so one may take the room on a node that the other has just used or cleared. The check
+ * therefore needs to know of any pod when it was bound, whether it was preempted, and why it still
+ * waits.
+ */
 public final class OccupantReader {
     /**
-     * kube-scheduler counts nodes for each reason, unless a PreFilter plug-in has rejected the pod:
-     * <a
+     * Matches a message that counts the refused nodes for each reason. kube-scheduler writes one
+     * unless a PreFilter plug-in has rejected the pod: <a
      * href="https://github.com/kubernetes/kubernetes/blob/v1.37.2/pkg/scheduler/framework/types.go">FitError</a>.
      */
     private static final Pattern COUNTS_NODES =
@@ -21,7 +26,10 @@ public final class OccupantReader {
 
     private OccupantReader() {}
 
-    /** Empty if the pod cannot be read: it then counts for nothing, and is refused nothing. */
+    /**
+     * Reads a pod. Returns empty if it is malformed: it then counts for nothing, and is refused
+     * nothing.
+     */
     public static Optional<Occupant> read(Map<?, ?> tree) {
         try {
             Field pod = Field.root(tree);
@@ -55,7 +63,10 @@ public final class OccupantReader {
         };
     }
 
-    /** Only the message tells why. A pod whose message has an unknown form may want any room. */
+    /**
+     * Tells why a pod is unschedulable, which only kube-scheduler's message says. If the message
+     * has an unknown form, the pod is assumed to wait for room.
+     */
     private static Occupant.Attempt unschedulable(String summary) {
         if (summary.isEmpty() || LACKS_ROOM.matcher(summary).find()) {
             return Occupant.Attempt.NO_ROOM;
@@ -65,7 +76,10 @@ public final class OccupantReader {
                 : Occupant.Attempt.REJECTED;
     }
 
-    /** A pod that is created with a nodeName lacks the condition at first. */
+    /**
+     * Returns when a pod got its node, or 0. A pod that is created with a nodeName lacks the
+     * condition PodScheduled at first, so its creation counts too.
+     */
     private static long boundAt(Field pod) {
         if (pod.at("spec").at("nodeName").text().isEmpty()) {
             return 0;

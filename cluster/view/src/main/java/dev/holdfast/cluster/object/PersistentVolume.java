@@ -6,7 +6,9 @@ import dev.holdfast.view.VolumeRetention;
 import java.util.Map;
 
 /**
- * What is read of a core/v1 PersistentVolume.
+ * The fields of a core/v1 PersistentVolume that Holdfast reads. They say where the volume can be
+ * attached, but often not where its data is. For that, the volume is joined with the objects of its
+ * storage system, by its name, handle or claim.
  *
  * @param driver the CSI driver, or the volume plug-in's field name ({@code local}, {@code nfs}),
  *     empty when there is none that is known

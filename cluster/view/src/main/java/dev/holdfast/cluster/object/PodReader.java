@@ -17,7 +17,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Reads a core/v1 Pod. */
+/**
+ * Reads a core/v1 Pod, or a pod template, into the {@link PodState} that Holdfast keeps of it:
+ * where it runs and may run, whether it is or ever was Ready, and which claims it mounts. A cluster
+ * has many similar pods, so equal labels and constraints share one instance through {@link
+ * SharedValues}.
+ */
 public final class PodReader {
     /** The annotation by which kubectl knows a static pod, whether or not its node owns it. */
     public static final String MIRROR = "kubernetes.io/config.mirror";
@@ -25,7 +30,7 @@ public final class PodReader {
     private static final int SHARED_ANNOTATIONS = 16;
     private static final int SHARED_LENGTH = 100;
 
-    /** What the code of every reason against a node begins with. */
+    /** How the code begins in each reason that Holdfast gives for refusing a node. */
     private static final String REFUSAL = " HF1";
 
     private static final Set<String> FINISHED = Set.of("Succeeded", "Failed");
@@ -47,10 +52,10 @@ public final class PodReader {
     }
 
     /**
-     * The same of a pod or of a template of pods.
+     * Reads a pod or a pod template under a given namespace and name.
      *
-     * @param name stands for the pod's name in those of its claims
-     * @param paths where it may keep data if it names no claim
+     * @param name the pod's name, which is also part of the names of its ephemeral claims
+     * @param paths which hostPath volumes may hold its data if it names no claim
      */
     static PodState read(Field pod, String namespace, String name, HostPaths paths) {
         Field metadata = pod.at("metadata");
@@ -94,7 +99,10 @@ public final class PodReader {
                 Software.UNREAD);
     }
 
-    /** The kubelet sets Ready to False when it takes the pod. A later change was one from True. */
+    /**
+     * Tells whether a pod has ever been Ready, which Kubernetes does not record. The kubelet sets
+     * Ready to False when it takes the pod, so a later change was one from True.
+     */
     private static PodState.Past past(Field pod, Field ready) {
         if (Metadata.isTrue(ready)) {
             return PodState.Past.WAS_READY;
@@ -142,26 +150,29 @@ public final class PodReader {
     }
 
     /**
-     * What is shared outlives its pod, so it must be short. Most charts add a checksum of 64
-     * digits.
+     * Whether an annotation's value is short enough to be shared between pods. A shared value
+     * outlives its pod, so it must be short. The limit admits the checksum of 64 digits that most
+     * charts add.
      */
     private static boolean isShort(String value) {
         return value.length() <= SHARED_LENGTH;
     }
 
+    /** Whether a pod requests the extended resource that makes kube-scheduler call Holdfast. */
     private static boolean isMarked(Field spec) {
         return spec.at("containers").items().stream()
                 .map(container -> container.at("resources").at("requests"))
                 .anyMatch(requests -> requests.at(WellKnown.MEMBER).isPresent());
     }
 
+    /** Whether a pod has one of Holdfast's annotations that say where it runs, such as its zone. */
     private static boolean isLocated(Field metadata) {
         return metadata.at("annotations").value() instanceof Map<?, ?> annotations
                 && annotations.keySet().stream()
                         .anyMatch(key -> String.valueOf(key).startsWith(WellKnown.DOMAIN));
     }
 
-    /** Where a pod may run by its own spec. */
+    /** Reads where a pod may run by its nodeSelector, required node affinity and tolerations. */
     public static SchedulingConstraints constraints(Field spec) {
         NodeAffinity required =
                 AffinityReader.read(
@@ -183,7 +194,10 @@ public final class PodReader {
                         tolerations));
     }
 
-    /** kube-scheduler's message has the texts of the reasons that it was answered. */
+    /**
+     * Whether a pod is unscheduled and Holdfast refused some nodes. kube-scheduler's message quotes
+     * the reasons that the extender gave.
+     */
     private static boolean isRefused(Field scheduled) {
         return scheduled.at("status").text().equals("False")
                 && scheduled.at("message").text().contains(REFUSAL);
@@ -195,7 +209,10 @@ public final class PodReader {
                 : "";
     }
 
-    /** A dump has the reason without the message. */
+    /**
+     * Returns the message of a scheduler error, or an empty text. A dump has the reason without the
+     * message, and the reason then stands in for it.
+     */
     private static String schedulerError(Field scheduled) {
         if (!scheduled.at("reason").text().equals("SchedulerError")) {
             return "";
@@ -205,8 +222,8 @@ public final class PodReader {
     }
 
     /**
-     * The message, if it is kube-scheduler's count of refused nodes. An error may quote anything,
-     * so only our own text about cleared room is kept of it.
+     * Returns a scheduling message if it is kube-scheduler's count of refused nodes. An error may
+     * quote anything, so of any other message only Holdfast's own text about cleared room is kept.
      */
     public static String schedulersSummary(String message) {
         if (SUMMARY.matcher(message).lookingAt()) {
@@ -241,7 +258,7 @@ public final class PodReader {
             if (claim.isPresent()) {
                 mounts.add(new PodState.Mount(name, claim.at("claimName").requiredText()));
             } else if (volume.at("ephemeral").isPresent()) {
-                // Kubernetes names the claim of a generic ephemeral volume so.
+                // Kubernetes names the claim of a generic ephemeral volume POD-VOLUME.
                 mounts.add(new PodState.Mount(name, pod + "-" + name));
             }
         }

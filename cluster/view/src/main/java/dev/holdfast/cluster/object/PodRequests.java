@@ -7,7 +7,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads the requests and limits of a pod, or of a template of pods. */
+/**
+ * Reads the resource requests and limits of a pod or a pod template, as kube-scheduler counts them.
+ * Init containers, sidecars, pod-level resources and overhead are kept apart, because each adds to
+ * the total in its own way. All amounts are in thousandths of their unit.
+ */
 public final class PodRequests {
     private PodRequests() {}
 
@@ -44,7 +48,7 @@ public final class PodRequests {
                 spec.at("priorityClassName").text());
     }
 
-    /** A limit stands for a missing request. */
+    /** Reads one container. A limit stands in for a missing request, as in Kubernetes. */
     private static Amounts container(Field pod, Field container, PodResources.Runs runs) {
         Map<String, Long> limits = amounts(container.at("resources").at("limits"));
         Map<String, Long> requests = new HashMap<>(limits);
@@ -79,9 +83,9 @@ public final class PodRequests {
     }
 
     /**
-     * Quantities by resource, in thousandths.
+     * Reads a map of quantities by resource name, in thousandths.
      *
-     * @throws MalformedObjectException when one is none
+     * @throws MalformedObjectException when a value is no quantity
      */
     static Map<String, Long> amounts(Field quantities) {
         Map<String, Long> amounts = new HashMap<>();

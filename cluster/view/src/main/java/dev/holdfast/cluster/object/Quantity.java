@@ -8,12 +8,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Quantities as Kubernetes writes them (apimachinery, {@code resource.Quantity}). */
+/**
+ * Parses quantities such as {@code 500m} or {@code 2Gi}, as Kubernetes writes them (apimachinery,
+ * {@code resource.Quantity}). The result is a whole number of thousandths, so that CPU and memory
+ * can be added and compared without fractions.
+ */
 final class Quantity {
     private static final Pattern NUMBER =
             Pattern.compile("([+-]?+)0*+([0-9]*+)\\.?+([0-9]*+)(?:[eE]([+-]?+)0*+([0-9]*+))?+");
 
-    /** So many digits are read, and a larger exponent says no more than this one. */
+    /**
+     * The most digits that are read, and the largest exponent. Anything beyond would not fit the
+     * result anyway.
+     */
     private static final int DIGITS = 64;
 
     private static final Map<String, BigDecimal> UNITS =
@@ -35,7 +42,10 @@ final class Quantity {
                     Map.entry("Pi", BigDecimal.valueOf(1L << 50)),
                     Map.entry("Ei", BigDecimal.valueOf(1L << 60)));
 
-    /** A cluster has few different quantities. Threads may overwrite each other's entries. */
+    /**
+     * A cache of parsed texts, since a cluster has few different quantities. Threads may overwrite
+     * each other's entries.
+     */
     private static final @Nullable Parsed[] RECENT = new @Nullable Parsed[256];
 
     private record Parsed(String text, long thousandths) {}
@@ -43,10 +53,10 @@ final class Quantity {
     private Quantity() {}
 
     /**
-     * A quantity in thousandths of its unit, rounded up; what is too large for a long is the
-     * largest long.
+     * Returns a quantity in thousandths of its unit, rounded up. A value that is too large for a
+     * long becomes the largest long.
      *
-     * @throws NumberFormatException when it is none
+     * @throws NumberFormatException when the text is no quantity
      */
     static long thousandths(String text) {
         int slot = text.hashCode() & (RECENT.length - 1);
@@ -80,7 +90,8 @@ final class Quantity {
     }
 
     /**
-     * The API server takes any length and exponent, and to write such a number out takes minutes.
+     * Returns a number with its digits and its exponent limited to {@link #DIGITS}. The API server
+     * accepts any length and exponent, and to compute with such a number takes minutes.
      */
     private static BigDecimal value(Matcher parts) {
         String all = parts.group(2) + parts.group(3);

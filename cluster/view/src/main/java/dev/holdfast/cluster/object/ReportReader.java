@@ -10,7 +10,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a DataReport as strictly as the API server does. */
+/**
+ * Reads a DataReport, the custom resource that holds what a database says about its own replicas. A
+ * report in a file has not passed the API server, so it is checked here as strictly as the API
+ * server would.
+ */
 final class ReportReader {
     private ReportReader() {}
 

@@ -4,12 +4,19 @@ import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One instance for equal values that many objects of a cluster hold: the name of a node, a label,
- * an affinity. The cache has a fixed size, and keeps no value alive: the view drops the settings of
- * most pods. What it forgot is merely held twice.
+ * Saves memory by handing out one instance for equal values, as {@link String#intern} does.
+ * Thousands of objects in a cluster hold the same node name, label or affinity, and each is parsed
+ * into an instance of its own.
+ *
+ * <p>The cache has a fixed size. Its references are weak, because Holdfast's view of the cluster
+ * drops the settings of most pods, and the cache must not keep them alive. A value that the cache
+ * forgot is merely held twice.
  */
 public final class SharedValues {
-    /** Room for the names of 50,000 volumes until their claims come, which name them. */
+    /**
+     * The size of the cache, as a power of two. It has room for the names of 50,000 volumes until
+     * the claims that repeat those names are read.
+     */
     private static final int BITS = 18;
 
     /**
@@ -20,7 +27,7 @@ public final class SharedValues {
     private SharedValues() {}
 
     /**
-     * A value that equals this one.
+     * Returns the cached instance that equals a value, or else caches and returns the value itself.
      *
      * @param value immutable, with {@code hashCode} and {@code equals}
      */

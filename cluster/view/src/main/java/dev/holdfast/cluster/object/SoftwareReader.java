@@ -9,9 +9,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Reads what a pod, or a template of pods, runs. */
+/**
+ * Reads what a pod or a pod template runs: images, commands, environment variables and ConfigMaps.
+ * Presets, Holdfast's descriptions of known databases, need these to recognise a database and its
+ * settings. It also keeps short annotations in JSON, in which software such as Patroni reports its
+ * state.
+ */
 final class SoftwareReader {
-    /** Patroni's has about 300 characters. Longer ones are copies of a whole spec. */
+    /**
+     * The longest JSON annotation that is kept. Patroni's has about 300 characters. Much longer
+     * ones are copies of a whole spec.
+     */
     private static final int LONGEST_REPORT = 2048;
 
     private static final Value HIDDEN = new Value.Hidden();

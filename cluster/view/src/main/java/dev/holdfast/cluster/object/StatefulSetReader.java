@@ -13,7 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads an apps/v1 StatefulSet, with its pods and claims as its controller makes them. */
+/**
+ * Reads an apps/v1 StatefulSet, with a template of the pods and claims that its controller makes.
+ * Holdfast needs that template to reason about pods that do not exist, such as a deleted pod or
+ * those of a scale-up. In the names of the template, {@link StatefulSetState#POD} stands for the
+ * pod's name.
+ */
 final class StatefulSetReader {
     private StatefulSetReader() {}
 
@@ -91,7 +96,10 @@ final class StatefulSetReader {
                 isParallel(statefulSet));
     }
 
-    /** What a StatefulSet says about its data goes for its pods, and needs no restart of them. */
+    /**
+     * Returns the annotations of a pod template, with some of Holdfast's annotations on the
+     * workload itself. Those apply to its pods too, and can be changed without restarting them.
+     */
     static Map<String, String> annotations(Field statefulSet, PodState template) {
         Map<String, String> all = new HashMap<>(template.annotations());
         for (String key :
@@ -108,7 +116,10 @@ final class StatefulSetReader {
         return all;
     }
 
-    /** Such a claim gets one of the volumes that are there, and nobody can tell which. */
+    /**
+     * Notes a claim template as not modelled if its claims can only bind to existing
+     * PersistentVolumes. Nobody can tell which of them a claim gets.
+     */
     private static void bindsToExistingOnly(Field spec, String volume, List<String> notModelled) {
         boolean noClass =
                 spec.at("storageClassName").isPresent()
@@ -122,7 +133,11 @@ final class StatefulSetReader {
         return statefulSet.at("spec").at("podManagementPolicy").text().equals("Parallel");
     }
 
-    /** In order, a member that stays away would keep all that come after it away. */
+    /**
+     * Returns the ordinals that a person has parked, which means that their pods are to stay
+     * unscheduled. This needs {@code podManagementPolicy: Parallel}. Otherwise a parked pod would
+     * block all pods after it.
+     */
     private static Optional<Role.Members> parked(Field statefulSet) {
         return isParallel(statefulSet)
                 ? statefulSet

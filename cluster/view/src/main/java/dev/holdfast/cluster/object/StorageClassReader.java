@@ -9,7 +9,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/** Reads a storage.k8s.io/v1 StorageClass. */
+/**
+ * Reads a storage.k8s.io/v1 StorageClass: in which topologies it may provision, when it binds, and
+ * whether it is the default. With these Holdfast predicts where a volume that does not exist yet
+ * can be. {@link LayoutReader} reads the parameters that are about copies.
+ */
 final class StorageClassReader {
     private static final List<String> DEFAULT =
             List.of(
@@ -17,8 +21,9 @@ final class StorageClassReader {
                     "storageclass.beta.kubernetes.io/is-default-class");
 
     /**
-     * A dump has all that is read, so what may be a credential is not. The name of a Secret is
-     * none.
+     * Matches the keys of parameters that may hold a credential. These are not read, because
+     * Holdfast's dumps contain all that is read. Kubernetes' own parameters only name a Secret, and
+     * are read.
      */
     private static final Pattern CREDENTIAL =
             Pattern.compile(

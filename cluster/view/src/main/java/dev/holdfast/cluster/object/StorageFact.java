@@ -10,15 +10,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** What one object of a storage system says. */
+/**
+ * One thing that an object of a storage system says, in terms that are the same for all systems.
+ * Longhorn, LINSTOR and the others each describe volumes, copies and nodes in their own way. A
+ * storage profile, the YAML description of one system, translates its objects into these facts, and
+ * one object may yield several.
+ */
 public sealed interface StorageFact {
-    /** The profile that read it. */
+    /** Returns the name of the storage profile that read the object. */
     String profile();
 
     /**
-     * Copies of a volume.
+     * Some or all copies of a volume.
      *
-     * @param key the volume's key, as the join of its profile gives it
+     * @param key what the storage system calls the volume, which joins it with its PersistentVolume
      * @param copies by the node names that the storage system uses
      */
     record CopiesOf(String profile, String key, List<ListedCopy> copies) implements StorageFact {
@@ -28,10 +33,10 @@ public sealed interface StorageFact {
     }
 
     /**
-     * A volume.
+     * What the storage system says about a volume as a whole.
      *
      * @param alias a second key, or empty
-     * @param wanted how many copies there are to be, where it says so
+     * @param wanted how many copies the volume should have, if the object says so
      * @param opaque no node has a whole copy
      * @param elsewhere its data is outside the cluster
      * @param pinned it attaches only beside its copy, which cannot move
@@ -39,7 +44,7 @@ public sealed interface StorageFact {
      * @param deleted the storage system is deleting it
      * @param share the node of its file server, if it has one
      * @param attachedTo a node, or empty
-     * @param habits those in which it differs from the settings
+     * @param habits the settings of the storage system that this volume overrides
      */
     record VolumeOf(
             String profile,
@@ -65,25 +70,26 @@ public sealed interface StorageFact {
             implements StorageFact {}
 
     /**
-     * A node in the storage system's own quorum.
+     * A node's part in the quorum that the storage system itself needs to serve any volume.
      *
-     * @param marked whether it shows that it has a vote
+     * @param marked whether the node's object says explicitly that it votes
      */
     record VoteOf(String profile, Voter voter, boolean marked) implements StorageFact {}
 
     /** The storage system deletes the pods of this kind of owner from a dead node. */
     record DeletesPodsOf(String profile, String owner) implements StorageFact {}
 
-    /** A setting is on. */
+    /** A setting of the storage system is on, so the system shows this behaviour. */
     record Does(String profile, StorageHabit habit) implements StorageFact {}
 
-    /** A disk with no more free space than this is full. */
+    /** The storage system counts a disk as full if no more than this percentage is free. */
     record LeastFree(String profile, int percent) implements StorageFact {}
 
     /**
      * A node takes no new copies.
      *
-     * @param freePercent of the fullest of its booked disks
+     * @param freePercent if its disks are all promised to other copies, the free space of the
+     *     fullest
      * @param changedDisks the names of its disks that must be added anew
      */
     record Closed(
@@ -106,6 +112,11 @@ public sealed interface StorageFact {
         }
     }
 
-    /** The last sign of life, which is to change within some time. */
+    /**
+     * A heartbeat of the storage on a node.
+     *
+     * @param sign a value that changes while the storage runs
+     * @param within how long the value may stay the same
+     */
     record Beat(String sign, Duration within) {}
 }

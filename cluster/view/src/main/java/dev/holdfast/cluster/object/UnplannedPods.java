@@ -10,7 +10,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The pods of an object that a plan does not follow, as far as the names of its fields tell. */
+/**
+ * Guesses whether an object in a manifest makes pods, for objects that a plan cannot simulate, such
+ * as the resource of an unknown operator. A plan is Holdfast's dry run of applying manifests. If it
+ * passed over such an object, it would approve pods that it has never placed. The guess goes by the
+ * object's kind and by field names such as {@code replicas} and {@code volumeClaimTemplates}.
+ */
 public final class UnplannedPods {
     private static final Set<String> CLAIMS =
             Set.of(
@@ -59,8 +64,8 @@ public final class UnplannedPods {
     }
 
     /**
-     * A pod with their labels, requests and constraints, and a nameless claim if they have one.
-     * Empty if the object seems to make none.
+     * Returns a stand-in for an object's pods, with their labels, requests and constraints, and a
+     * nameless claim if they seem to have one. Empty if the object seems to make no pods.
      */
     public static Optional<PodState> guess(ObjectId id, Map<?, ?> object) {
         @Nullable Object spec = object.get("spec");

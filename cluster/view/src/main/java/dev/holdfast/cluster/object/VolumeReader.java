@@ -7,7 +7,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads a core/v1 PersistentVolume. */
+/**
+ * Reads a core/v1 PersistentVolume. CSI drivers, FlexVolume drivers and Kubernetes' built-in
+ * plug-ins each have their own field in its spec. This reader reduces them all to the name of a
+ * driver and a handle, by which the volume's storage system can be found.
+ */
 final class VolumeReader {
     /** The plug-in fields of PersistentVolumeSource (core/v1) other than csi and flexVolume. */
     private static final List<String> PLUG_INS =
@@ -33,7 +37,10 @@ final class VolumeReader {
                     "flocker",
                     "photonPersistentDisk");
 
-    /** Where ceph-csi keeps a volume. The other attributes differ from one volume to the next. */
+    /**
+     * The volume attributes that say where ceph-csi keeps a volume. The other attributes differ
+     * from one volume to the next.
+     */
     static final List<String> CEPH_PLACE = List.of("clusterID", "pool", "dataPool", "fsName");
 
     private VolumeReader() {}
@@ -59,6 +66,7 @@ final class VolumeReader {
                 Metadata.seconds(volume.at("metadata").at("creationTimestamp")));
     }
 
+    /** Tells from a volume's phase and reclaim policy whether its data is still wanted. */
     private static VolumeRetention retention(Field volume) {
         Field spec = volume.at("spec");
         return switch (volume.at("status").at("phase").text()) {

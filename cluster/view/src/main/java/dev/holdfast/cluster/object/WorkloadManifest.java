@@ -20,8 +20,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A Deployment, a ReplicaSet, a DaemonSet, a Job, a CronJob or a Pod of a manifest, with the pods
- * that Kubernetes makes of it.
+ * A Deployment, ReplicaSet, ReplicationController, DaemonSet, Job, CronJob or Pod in a manifest
+ * that has not been applied yet. To tell whether the manifest fits a cluster, a dry run needs the
+ * pods that Kubernetes would make of it. This class does the controller's part: it works out which
+ * running pods stay, which go, and which pods and claims are new.
  */
 public final class WorkloadManifest {
     private static final Set<String> TYPES =
@@ -39,7 +41,10 @@ public final class WorkloadManifest {
 
     private static final String HASH = "pod-template-hash";
 
-    /** Each pod has a list of its claims, so their product is limited, too. */
+    /**
+     * The limit on a workload's pods times the claims of each, because every pod keeps a list of
+     * its claims in memory.
+     */
     private static final int MOST_MOUNTS = 10_000;
 
     private final ObjectId id;
@@ -61,7 +66,7 @@ public final class WorkloadManifest {
     }
 
     /**
-     * Empty for other kinds, and for a pod whose status says that it has started.
+     * Reads a workload. Empty for other kinds, and for a pod whose status says that it has started.
      *
      * @throws MalformedObjectException when a field that is read is wrong
      */
@@ -106,7 +111,11 @@ public final class WorkloadManifest {
         return id.kind().equals("Deployment");
     }
 
-    /** The pods of a Job need not run together, so one stands for all. */
+    /**
+     * Returns how many pods the workload wants. Without {@code spec.replicas} it keeps the number
+     * that runs, and has at least one. The pods of a Job need not run together, so one stands for
+     * all.
+     */
     private int replicas(int running) {
         int count = isPod() || isJob() ? 1 : spec.at("replicas").number(Math.max(1, running));
         if (count < 0) {
@@ -115,16 +124,16 @@ public final class WorkloadManifest {
         return count;
     }
 
-    /** One of its pods. */
+    /** Returns one new pod of the workload. */
     public PodState example() {
         return pod(0, NEW);
     }
 
     /**
-     * What becomes of its pods in a cluster; empty if they are more than {@code most}, or a
-     * DaemonSet's with claims.
+     * Returns what becomes of the workload's pods in a cluster. Empty if it cannot be planned: it
+     * has more than {@code most} pods or too many claims, or is a DaemonSet with claims.
      *
-     * @param others pods of its namespace, among them all that are its own
+     * @param others pods of the workload's namespace, which must include all of its own
      */
     public Optional<PlannedWorkload> in(ClusterView view, List<PodState> others, int most) {
         PodState made = example();
@@ -207,7 +216,10 @@ public final class WorkloadManifest {
         return pod.labels().getOrDefault(HASH, NEW);
     }
 
-    /** Only what placement reads is compared, and the images. */
+    /**
+     * Whether a running pod already matches the template, and so is not replaced. Only the images
+     * and the fields that affect placement are compared.
+     */
     private boolean isCurrent(ClusterView view, PodState pod) {
         PodState made = pod(pod.name(), hash(pod));
         List<String> images =
@@ -225,8 +237,8 @@ public final class WorkloadManifest {
     }
 
     /**
-     * Whether a rolling update may take no pod away first (deployment controller,
-     * ResolveFenceposts).
+     * Whether a rolling update must start a new pod before it may remove an old one (see {@code
+     * ResolveFenceposts} in the deployment controller).
      */
     private boolean surges(int count) {
         if (id.kind().equals("DaemonSet")) {
@@ -319,7 +331,7 @@ public final class WorkloadManifest {
                 .toList();
     }
 
-    /** Whether its pods end by themselves. */
+    /** Whether the workload's pods end by themselves, as those of Jobs and Helm hooks do. */
     public boolean isPassing() {
         return isJob()
                 || (isPod()

@@ -14,7 +14,12 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The instances of a Cluster (cloudnative-pg/cloudnative-pg, {@code pkg/specs/pods.go}). */
+/**
+ * Predicts the pods and claims that CloudNativePG makes of a Cluster resource, for a dry run of
+ * applying it. The operator uses no StatefulSet: it numbers the instances itself, and chooses by
+ * their state which to remove in a scale-down. This class follows {@code pkg/specs/pods.go} of
+ * cloudnative-pg/cloudnative-pg.
+ */
 final class CloudNativePgPods {
     static final String CLUSTER = "Cluster.postgresql.cnpg.io";
 
@@ -43,8 +48,11 @@ final class CloudNativePgPods {
     }
 
     /**
-     * An instance whose pod is gone comes back on its claim, and is the first to be removed. Then
-     * the last standbys that are Ready go. New instances count on from the highest number.
+     * Returns the serial numbers of the instances after the change. An instance whose pod is gone
+     * comes back on its claim, and is the first to be removed. Then the last standbys that are
+     * Ready go. New instances count on from the highest number.
+     *
+     * @param idle the serial numbers of the claims that have no pod
      */
     private static Set<Integer> serials(
             SortedMap<Integer, PodState> running, List<Integer> idle, int instances) {
@@ -61,7 +69,9 @@ final class CloudNativePgPods {
         return serials;
     }
 
-    /** Who has the highest goes first. */
+    /**
+     * Ranks an instance for a scale-down. The highest rank is removed first, and the primary last.
+     */
     private static int turnToGo(@Nullable PodState pod) {
         if (pod == null) {
             return 3;
@@ -92,7 +102,10 @@ final class CloudNativePgPods {
         return pod;
     }
 
-    /** By default the instances only prefer to be apart, which excludes no node. */
+    /**
+     * Applies the Cluster's {@code spec.affinity} to the pod. By default the instances only prefer
+     * to be apart, which excludes no node.
+     */
     private static void affinity(PodTemplate pod, String name, Field given) {
         pod.copy(given, "nodeSelector", "tolerations");
         pod.set(PodTemplate.fields(given.at("nodeAffinity")), "affinity", "nodeAffinity");

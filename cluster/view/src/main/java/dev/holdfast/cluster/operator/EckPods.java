@@ -13,8 +13,12 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * The nodes of an Elasticsearch (elastic/cloud-on-k8s, {@code
- * pkg/controller/elasticsearch/nodespec}). By default they only prefer to be apart.
+ * Predicts the pods and claims that ECK, Elastic's operator, makes of an Elasticsearch resource,
+ * for a dry run of applying it. Each nodeSet becomes a StatefulSet, and a nodeSet that is no longer
+ * listed loses its pods. By default the pods only prefer to be apart.
+ *
+ * <p>This class follows {@code pkg/controller/elasticsearch/nodespec} of elastic/cloud-on-k8s.
+ * "Node" here means an Elasticsearch node, which is a pod.
  */
 final class EckPods {
     static final String ELASTICSEARCH = "Elasticsearch.elasticsearch.k8s.elastic.co";
@@ -71,7 +75,10 @@ final class EckPods {
                 pod);
     }
 
-    /** What others must take over when a node goes. Shards fall back from one tier to another. */
+    /**
+     * Returns the roles that other nodes must take over when a node goes. All data tiers count as
+     * one role, because shards fall back from one tier to another.
+     */
     private static List<String> duties(Map<String, String> labels) {
         List<String> duties = new ArrayList<>();
         if (has(labels, "master")) {
@@ -116,7 +123,10 @@ final class EckPods {
         return pod;
     }
 
-    /** A constraint of the pod template for the same key takes the place of ECK's. */
+    /**
+     * Applies a nodeSet's {@code zoneAwareness}. A spread constraint of the pod template for the
+     * same key takes the place of ECK's.
+     */
     private static void spread(PodTemplate pod, Field aware, Map<String, String> own) {
         String key = aware.at("topologyKey").nonEmptyText().orElse(Domain.ZONE.key());
         if (!aware.at("zones").items().isEmpty()) {
@@ -158,7 +168,10 @@ final class EckPods {
         return containers;
     }
 
-    /** {@code node.roles} counts before the older flags. The role data includes every tier. */
+    /**
+     * Reads which roles a nodeSet's configuration gives its nodes. {@code node.roles} takes
+     * precedence over the older flags. The role data includes every tier.
+     */
     private static Map<String, Boolean> roles(Field config) {
         Field listed = setting(config, "roles");
         List<String> named =

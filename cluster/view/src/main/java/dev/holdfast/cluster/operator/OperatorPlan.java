@@ -28,9 +28,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the pods that an operator wants with those that there are. For one thread. */
+/**
+ * Collects what would change in the cluster if an operator's resource for one database were
+ * applied. The class for the operator, such as {@link StrimziPods}, calls {@link #pool} for each
+ * set of pods that the resource asks for. This class compares those with the running pods, and
+ * notes which are new, recreated or removed. {@link #rollout} returns the result. For one thread.
+ */
 final class OperatorPlan {
-    /** As many as a plan places. */
+    /** The most pods that one database may ask for, which is as many as a plan places. */
     private static final int MOST_PODS = 1000;
 
     private final ObjectReader reader = new ObjectReader(new StorageReader(List.of()), true);
@@ -53,7 +58,7 @@ final class OperatorPlan {
         return database.name();
     }
 
-    /** A number of pods that a resource asks for. */
+    /** Reads a number of pods from the resource, and counts it against {@link #MOST_PODS}. */
     int count(Field field, int whenAbsent) {
         int count = field.number(whenAbsent);
         if (count < 0 || count > MOST_PODS - counted) {
@@ -96,12 +101,12 @@ final class OperatorPlan {
         return rest.matches("[0-9]{1,9}") ? Optional.of(Integer.parseInt(rest)) : Optional.empty();
     }
 
-    /** Something that the resource does not tell, as a clause. */
+    /** Notes something that cannot be predicted from the resource, as a clause for the answer. */
     void unknown(String clause) {
         unknown.add(clause);
     }
 
-    /** Something that is taken for granted. */
+    /** Notes an assumption of the prediction, as a sentence for the answer. */
     void assume(String sentence) {
         assumed.add(sentence);
     }
@@ -112,7 +117,7 @@ final class OperatorPlan {
     }
 
     /**
-     * Makes a set of pods as the operator wants it.
+     * Records the changes that turn one set of running pods into the set that the operator wants.
      *
      * @param owner controls the pods, which are named after it
      * @param running its pods now
@@ -163,7 +168,10 @@ final class OperatorPlan {
         }
     }
 
-    /** A pod that is recreated keeps its claims. */
+    /**
+     * Returns a pod as it is after its recreation: unscheduled, with the new constraints and needs,
+     * and with its old claims.
+     */
     private static PodState recreated(PodState now, PodState made) {
         return now.with(pod -> {
             pod.constraints = made.constraints();
@@ -237,7 +245,7 @@ final class OperatorPlan {
         }
     }
 
-    /** The pods that go so far. */
+    /** Returns the pods that the calls of {@link #pool} so far have removed. */
     List<PodState> leaving() {
         return leaving;
     }

@@ -9,25 +9,33 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The operators whose resources a plan takes: CloudNativePG, Strimzi and ECK. */
+/**
+ * Lets a plan, Holdfast's dry run of applying manifests, judge the resources of CloudNativePG,
+ * Strimzi and ECK. Such a manifest has no pods: the operator makes them later. This class
+ * recognises the resources, and has the class for their operator predict the pods and claims.
+ */
 public final class Operators {
     /**
-     * The pods and claims that the resources of one plan may make. They are made before the plan
-     * counts its steps.
+     * The most pods and claims that the resources of one plan may make. They need a limit of their
+     * own, because they are made before the plan counts its steps.
      */
     public static final int MOST_OBJECTS = 10_000;
 
     private Operators() {}
 
-    /** What a plan reads of a resource that is in the cluster. */
+    /**
+     * Returns the fields that a plan reads of a resource that is already in the cluster, so that a
+     * dump can keep them.
+     */
     public static List<ValuePath> readOfPresent(ObjectId id) {
         return id.type().equals(StrimziPods.KAFKA) ? StrimziPods.PRESENT : List.of();
     }
 
     /**
-     * The resource of the database that an object describes; empty for other objects.
+     * Returns the main resource of the database that an object describes, such as the Kafka of a
+     * KafkaNodePool. Empty for other objects.
      *
-     * @throws MalformedObjectException when it does not tell
+     * @throws MalformedObjectException when a KafkaNodePool does not name its Kafka
      */
     public static Optional<ObjectId> databaseOf(Map<?, ?> object) {
         ObjectId id = ObjectId.of(object);
@@ -40,7 +48,7 @@ public final class Operators {
     }
 
     /**
-     * What becomes of a database.
+     * Predicts what becomes of a database's pods and claims when its resources are applied.
      *
      * @param database from {@link #databaseOf}
      * @param applied its resources that are taken as applied

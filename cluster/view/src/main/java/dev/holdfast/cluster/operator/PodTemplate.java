@@ -7,7 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** A pod as an operator makes it, as far as kube-scheduler and the presets look at it. */
+/**
+ * Builds the pod that an operator would make from its custom resource: the labels, the spec and the
+ * claims. It has only what kube-scheduler looks at, and what Holdfast's presets need to recognise
+ * the database. The spec is kept as plain maps, so that {@link OperatorPlan} can read the result
+ * like a real pod.
+ */
 final class PodTemplate {
     static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
 
@@ -18,9 +23,9 @@ final class PodTemplate {
     /**
      * A claim that each pod gets.
      *
-     * @param name makes the claim's name of the pod's
-     * @param storageClass absent for the default one
-     * @param chooses whether it asks for certain volumes that are there
+     * @param name makes the claim's name from the pod's name
+     * @param storageClass absent for the default StorageClass
+     * @param chooses whether the claim can only bind to an existing PersistentVolume
      */
     record Claim(
             String volume,
@@ -28,7 +33,7 @@ final class PodTemplate {
             Field storageClass,
             boolean chooses,
             Field size) {
-        /** Of the spec of a PersistentVolumeClaim. */
+        /** Reads a claim from the spec of a PersistentVolumeClaim. */
         static Claim of(String volume, UnaryOperator<String> name, Field storageClass, Field spec) {
             boolean noClass = storageClass.isPresent() && storageClass.text().isEmpty();
             return new Claim(
@@ -39,7 +44,9 @@ final class PodTemplate {
                     spec.at("resources").at("requests").at("storage"));
         }
 
-        /** The same with the size that an operator's own field gives, if it does. */
+        /**
+         * Returns this claim with the size from an operator's own field, if that field is present.
+         */
         Claim sized(Field given) {
             return given.isPresent() ? new Claim(volume, name, storageClass, chooses, given) : this;
         }
@@ -69,7 +76,7 @@ final class PodTemplate {
         return new Field(spec, null, "the pod's spec");
     }
 
-    /** Takes over fields that have the same name in a pod's spec. */
+    /** Copies fields of the resource that have the same name in a pod's spec. */
     void copy(Field from, String... names) {
         for (String name : names) {
             if (from.at(name).isPresent()) {
@@ -78,7 +85,7 @@ final class PodTemplate {
         }
     }
 
-    /** Sets a field of the spec, below these objects. */
+    /** Sets the field of the spec at a path, and creates the objects on the way to it. */
     void set(Object value, String... path) {
         Map<Object, Object> object = spec;
         Field field = spec();

@@ -18,9 +18,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The nodes of a Kafka: those of its KafkaNodePools, or its own replicas, and its ZooKeeper
- * (strimzi/strimzi-kafka-operator, {@code KafkaPool} and {@code NodeIdAssignor}). Strimzi keeps no
- * pods apart by itself.
+ * Predicts the pods and claims that Strimzi makes of a Kafka resource, for a dry run of applying
+ * it. The pods come from the Kafka's KafkaNodePools or from its own {@code replicas}, and from its
+ * ZooKeeper. A node pool inherits settings from its Kafka, and the files may have only one of the
+ * two. Strimzi keeps no pods apart by itself.
+ *
+ * <p>This class follows {@code KafkaPool} and {@code NodeIdAssignor} of
+ * strimzi/strimzi-kafka-operator. "Node" here means a Kafka node, which is a pod.
  */
 final class StrimziPods {
     static final String KAFKA = "Kafka.kafka.strimzi.io";
@@ -35,7 +39,10 @@ final class StrimziPods {
                     "priorityClassName",
                     "schedulerName");
 
-    /** What node pools inherit from a Kafka that is not applied with them. */
+    /**
+     * The fields that node pools inherit from their Kafka. They are read from the cluster's Kafka
+     * if it is not applied with the pools.
+     */
     static final List<ValuePath> PRESENT =
             Stream.concat(
                             Stream.of("resources", "rack", "template.pod.metadata.labels"),
@@ -51,7 +58,10 @@ final class StrimziPods {
     private final OperatorPlan reconciler;
     private final String name;
 
-    /** The specs of the Kafka as it is to be, and as it is; absent where it was not read. */
+    /**
+     * The Kafka's spec after the change; {@link #specNow} is its spec in the cluster. Each is
+     * absent if it was not read.
+     */
     private final Field spec;
 
     private final Field specNow;
@@ -132,7 +142,10 @@ final class StrimziPods {
         return "true".equals(pod.labels().get(role));
     }
 
-    /** Pools that are not in the files stay as they are, unless they inherit what changes. */
+    /**
+     * Notes that the result is unknown if it depends on node pools that are not in the files. Such
+     * pools stay as they are, unless they inherit something that changes.
+     */
     private void doubtOtherPools() {
         List<String> given = pools.keySet().stream().map(this::stem).toList();
         boolean changed =
@@ -193,7 +206,10 @@ final class StrimziPods {
         return own.isPresent() ? own : ofKafka;
     }
 
-    /** The highest IDs of a pool go first. A new node gets the lowest ID that no pool uses. */
+    /**
+     * Returns the node IDs of a pool after the change. The highest IDs are removed first. A new
+     * node gets the lowest ID that no pool uses.
+     */
     private Collection<Integer> ids(SortedMap<Integer, PodState> running, int replicas) {
         Set<Integer> ids = new TreeSet<>(running.keySet().stream().limit(replicas).toList());
         for (int id = 0; ids.size() < replicas; id++) {

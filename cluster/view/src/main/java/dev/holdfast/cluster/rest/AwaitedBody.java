@@ -12,8 +12,10 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of an answer. It is closed once its reader has waited too long in all: the time to parse
- * it does not count.
+ * Puts a time limit on the body of an HTTP response. A server that stalls in the middle of a body
+ * would otherwise block its reader for ever. The stream is closed once the reader has waited too
+ * long in total. Only the time inside {@code read} counts, so that parsing a large body does not
+ * use up the limit.
  */
 final class AwaitedBody extends FilterInputStream {
     private long nanosLeft;
@@ -56,7 +58,10 @@ final class AwaitedBody extends FilterInputStream {
         return false;
     }
 
-    /** Why it could not be read to its end; a {@link TimeoutException} if it came too slowly. */
+    /**
+     * Returns why the body could not be read to its end; a {@link TimeoutException} if it came too
+     * slowly.
+     */
     Optional<Throwable> failure() {
         return Optional.ofNullable(failure);
     }

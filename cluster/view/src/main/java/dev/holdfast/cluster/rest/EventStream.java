@@ -12,14 +12,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Listens to one stream of server-sent events (HTML Living Standard, section 9.2) and tells the
- * data of each. Connects again when the stream ends or says nothing for long; since events may have
- * been missed then, that counts as one without data.
+ * Listens to a storage system's stream of server-sent events (HTML Living Standard, section 9.2),
+ * so that a change is noticed before the next poll. It passes the data of each event to a callback.
+ *
+ * <p>It connects again when the stream ends or is silent for too long. Events may have been missed
+ * meanwhile, so each new connection is reported as an event without data.
  */
 final class EventStream implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(EventStream.class);
 
-    /** The rest of a longer event is dropped. */
+    /** The most bytes that are kept of one event. The rest is dropped. */
     private static final int LONGEST = 4096;
 
     private final RestClient client;
@@ -62,7 +64,7 @@ final class EventStream implements Runnable {
         }
     }
 
-    /** Reads to the end; whether there was anything. */
+    /** Reads a stream to its end, and returns whether any byte arrived. */
     private boolean listen(InputStream stream) throws IOException {
         byte[] buffer = new byte[4096];
         boolean any = false;
@@ -106,12 +108,12 @@ final class EventStream implements Runnable {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** Opens no stream any more; an open one ends with its client. */
+    /** Stops connecting again. A stream that is open ends when the {@link RestClient} is closed. */
     void end() {
         ended = true;
     }
 
-    /** Ends a stream without a byte for so long: its other end may be gone. */
+    /** Closes the stream if no byte has arrived within a limit, because the server may be gone. */
     void endIfSilent(Duration limit) {
         @Nullable InputStream stream = open;
         if (stream != null && System.nanoTime() - heard > limit.toNanos()) {

@@ -9,9 +9,10 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Accepts a server certificate without any host name if the user trusts exactly that certificate.
- * LINSTOR makes such a one for its token authentication. All other certificates get the usual
- * checks.
+ * Lets Holdfast connect to a server whose certificate names no host, as the one does that LINSTOR
+ * makes for its token authentication. The usual check of the host name would refuse it. That check
+ * is skipped only if the certificate has no subject alternative names, and the user trusts exactly
+ * that certificate. All other certificates get the usual checks.
  */
 final class PinnedCertificates extends X509ExtendedTrustManager {
     private final List<Certificate> pinned;

@@ -29,8 +29,12 @@ import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks one server, within its limits. Redirects are not followed: a token must not be sent
- * elsewhere.
+ * The HTTP client for the REST server of one storage system. It limits the time and the size of
+ * each answer, so that a faulty server cannot block Holdfast or fill its memory. It reads the token
+ * for each request and the TLS files when they change, so that both can be renewed without a
+ * restart.
+ *
+ * <p>Redirects are not followed, because the token must not be sent elsewhere.
  */
 final class RestClient implements AutoCloseable {
     private final RestEndpoint endpoint;
@@ -51,10 +55,11 @@ final class RestClient implements AutoCloseable {
     }
 
     /**
-     * One answer.
+     * Makes one request of a storage profile, and parses the answer.
      *
-     * @param query behind the path, empty for none
-     * @param items gets those of its list as they arrive, if plain fields lead to that list
+     * @param query the query string, empty for none
+     * @param items gets the items of the answer's list as they arrive, so that a long list need not
+     *     be kept. It is used only if the path to that list consists of field names
      * @return the JSON value, without those items
      * @throws RestFailure when the server is not there, too slow, or answers anything but a good
      *     body of the allowed length
@@ -81,7 +86,7 @@ final class RestClient implements AutoCloseable {
         @Nullable Object read(InputStream body, String name) throws IOException;
     }
 
-    /** The answer to a GET of a path, whole. */
+    /** Returns the whole parsed answer to a GET of a path. */
     Object get(String path) throws IOException, InterruptedException {
         return ask(uri(path, ""), Optional.empty(), DocumentReader::value);
     }
@@ -128,7 +133,7 @@ final class RestClient implements AutoCloseable {
                 cause);
     }
 
-    /** The body of a stream of events, open until it is closed. */
+    /** Opens a stream of server-sent events, which the caller must close. */
     InputStream events(String path) throws IOException, InterruptedException {
         URI uri = uri(path, "");
         HttpResponse<InputStream> answer =
@@ -193,7 +198,7 @@ final class RestClient implements AutoCloseable {
         return token;
     }
 
-    /** A client with the TLS files as they are now. */
+    /** Returns the HTTP client, and builds a new one if a TLS file has changed. */
     private synchronized HttpClient client() throws IOException {
         Map<Path, FileTime> now = new HashMap<>();
         if (endpoint.tls().isPresent()) {

@@ -8,13 +8,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where the REST server of a storage system is, and how it is asked.
+ * The administrator's settings for the REST server of one storage system: its address, credentials
+ * and time limits. The storage profile says what to ask, and is the same in every cluster. These
+ * settings say where and how often. A <i>round</i> is one poll, with all requests of the profile.
  *
  * @param profile what is asked and how answers are read; its {@code rest} is present
- * @param url http or https, without query; paths of requests come behind it
- * @param token a file with a bearer token, read before each round
- * @param tls for https; without it the JVM's authorities count, and no certificate is shown
- * @param timing how often, and how long answers are believed
+ * @param url http or https, without a query. The paths of requests are appended to it
+ * @param token a file with a bearer token, read before each request
+ * @param tls the files for https. Without them the JVM's certificate authorities are trusted, and
+ *     no client certificate is sent
+ * @param timing how often the server is asked, and how long its answers are believed
  * @param maxBytes the longest body of one answer
  */
 public record RestEndpoint(
@@ -50,7 +53,7 @@ public record RestEndpoint(
     }
 
     /**
-     * The profile of a name.
+     * Returns the profile with a name.
      *
      * @throws IllegalArgumentException when there is none
      */
@@ -81,8 +84,9 @@ public record RestEndpoint(
     /**
      * PEM files for TLS, read again when they change.
      *
-     * @param authority certificates that the server's must come from; by default the JVM's
-     * @param certificate what we show, with {@code key}
+     * @param authority the certificates that the server's certificate is verified with; by default
+     *     the JVM's
+     * @param certificate the client certificate, which needs {@code key}
      * @param key its private key
      */
     public record TlsFiles(
@@ -95,7 +99,7 @@ public record RestEndpoint(
     }
 
     /**
-     * How often, and how long answers are believed.
+     * How often a server is asked, and how long its answers are believed.
      *
      * @param poll from the end of one round to the next
      * @param timeout for each answer, from its request to its last byte

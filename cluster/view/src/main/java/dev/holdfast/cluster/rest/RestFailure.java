@@ -4,7 +4,10 @@ import dev.holdfast.policy.document.Printable;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A REST server that could not be asked, or answered something else; the message says what. */
+/**
+ * Thrown when the REST server of a storage system cannot be asked, or its answer cannot be used.
+ * The message is shown to users and may quote the server, so unprintable characters are escaped.
+ */
 final class RestFailure extends IOException {
     private static final long serialVersionUID = 1;
 

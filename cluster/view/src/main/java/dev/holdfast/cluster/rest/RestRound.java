@@ -22,9 +22,15 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
-/** One round of all requests of a profile: the objects that there are, by request and id. */
+/**
+ * Polls the REST server of a storage system once, with all requests that its storage profile lists.
+ * The result is the server's objects, such as volumes and nodes, by request and id.
+ *
+ * <p>An incomplete list would look as if copies were gone. So the round fails as a whole if a
+ * needed answer is missing, or if its pages do not fit together.
+ */
 public final class RestRound {
-    /** Pages of one answer; far beyond any storage system. */
+    /** The most pages of one answer, far more than any storage system needs. */
     private static final int MAX_PAGES = 10_000;
 
     private static final int MAX_OBJECTS = 1_000_000;
@@ -38,7 +44,7 @@ public final class RestRound {
     private final RestClient client;
     private final StorageProfile profile;
 
-    /** What stays of each object of the request that is under way. */
+    /** Returns what to keep in memory of each object of the current request, given its id. */
     private BiFunction<String, Map<?, ?>, Map<?, ?>> kept = (_, object) -> object;
 
     RestRound(RestClient client, StorageProfile profile) {
@@ -60,9 +66,10 @@ public final class RestRound {
     }
 
     /**
-     * Asks everything.
+     * Makes all requests of the profile, including those that only commands need.
      *
-     * @throws IOException when any answer about volumes is not to be had: half of the truth is none
+     * @throws IOException when any answer about volumes is missing, because the others would
+     *     mislead without it
      */
     private Map<String, Object> ask() throws IOException, InterruptedException {
         Map<String, Object> answers = new HashMap<>();
@@ -82,10 +89,10 @@ public final class RestRound {
     }
 
     /**
-     * Makes the requests of the running service. Each object is read as it arrives, and then
-     * dropped.
+     * Makes the requests that the running service needs. To save memory, an object is read as it
+     * arrives and then dropped, once the answers that copies are joined with are there.
      *
-     * @param facts gets what each says
+     * @param facts gets the facts of each object
      * @return the answers that copies are joined with
      */
     Map<String, Map<String, Map<?, ?>>> read(BiConsumer<ObjectId, List<StorageFact>> facts)
@@ -135,6 +142,10 @@ public final class RestRound {
         }
     }
 
+    /**
+     * Makes a request without pages. If the server refuses the answer as too large, and the profile
+     * says how, it asks for each object alone.
+     */
     private Map<String, Map<?, ?>> whole(RestRequests.Request request)
             throws IOException, InterruptedException {
         try {
@@ -157,7 +168,7 @@ public final class RestRound {
         return each(request, how.each(), ids);
     }
 
-    /** The objects of some volumes, by their ids. */
+    /** Asks for some volumes only, and returns their objects by id. */
     Map<String, Map<?, ?>> volumes(RestRequests.OneVolume how, Set<String> names)
             throws IOException, InterruptedException {
         RestRequests.Request request =
@@ -241,8 +252,9 @@ public final class RestRound {
     }
 
     /**
-     * Pages by number begin with the last object of the page before: what came or went between two
-     * requests moves it, and an object would be missed.
+     * Checks that a page continues the pages before it. Where pages are addressed by an offset,
+     * each is asked to begin with the last object of the page before. If it does not, objects came
+     * or went between the two requests, and one could be missed.
      */
     private static void check(
             RestRequests.Request request,

@@ -28,8 +28,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One storage system that is asked over REST: in rounds, which come later after failures, and about
- * single volumes in between. Only what has changed is told.
+ * Keeps Holdfast up to date with one storage system that lists the copies of its volumes only
+ * through a REST API, and so cannot be watched. It polls the server in <i>rounds</i>, each of which
+ * makes all requests of the storage profile, and waits longer after failures.
+ *
+ * <p>A round can be seconds old when a pod is scheduled. So single volumes are also read between
+ * rounds, when a pod needs them or the server sends an event. The {@link Listener} gets only what
+ * has changed, and enters it into Holdfast's view of the cluster.
  */
 public final class RestSource implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RestSource.class);
@@ -37,7 +42,7 @@ public final class RestSource implements AutoCloseable {
     /** How long a pod may wait for a read of its volumes. */
     public static final Duration PATIENCE = Duration.ofMillis(300);
 
-    /** Names in one query, which must fit the 8 kB of a usual request line. */
+    /** The most volume names in one query, which must fit the 8 kB of a usual request line. */
     private static final int AT_ONCE = 50;
 
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -84,7 +89,7 @@ public final class RestSource implements AutoCloseable {
                         random);
     }
 
-    /** Starts to ask; does not wait. */
+    /** Starts polling in the background, and returns at once. */
     public static RestSource start(
             RestEndpoint endpoint, Listener listener, RandomGenerator random) {
         RestSource source = new RestSource(endpoint, listener, random);
@@ -101,18 +106,21 @@ public final class RestSource implements AutoCloseable {
         return source;
     }
 
-    /** Told of each answer, by one of the source's threads at a time. */
+    /** Receives the changes of each answer, from one of the source's threads at a time. */
     public interface Listener {
         /**
-         * A round succeeded.
+         * Called when a round has succeeded.
          *
-         * @param changed what objects say now that say something else than before; nothing where
-         *     they are gone
-         * @param at {@link System#nanoTime} of its end, for {@link RestSource#heard(long)}
+         * @param changed the new facts of each object that changed; an empty list if the object is
+         *     gone
+         * @param at {@link System#nanoTime} of the round's end, for {@link RestSource#heard(long)}
          */
         void answered(RestSource source, Map<ObjectId, List<StorageFact>> changed, long at);
 
-        /** Single volumes were read. It runs {@code done} once the view has these changes. */
+        /**
+         * Called when single volumes were read. The listener runs {@code done} once the view has
+         * these changes.
+         */
         void read(Map<ObjectId, List<StorageFact>> changed, Runnable done);
     }
 
@@ -132,11 +140,17 @@ public final class RestSource implements AutoCloseable {
         return reads.now(volume);
     }
 
-    /** Whether a read is worth waiting for. */
+    /**
+     * Whether a read of single volumes is worth waiting for: the last round succeeded, and reads
+     * are not slow.
+     */
     public boolean isQuick() {
         return problem == null && !reads.isSlow();
     }
 
+    /**
+     * Handles a server-sent event: reads the volume that it names, or else asks for an early round.
+     */
     private void event(String data) {
         oneVolume
                 .flatMap(RestRequests.OneVolume::event)
@@ -225,7 +239,7 @@ public final class RestSource implements AutoCloseable {
         problem = message;
     }
 
-    /** Events shorten the wait for the next round, but not after a failure. */
+    /** Waits for the next round. An event shortens the wait, but not after a failure. */
     private void pause(int failures) throws InterruptedException {
         if (failures > 0) {
             Thread.sleep(backoff.after(failures));
@@ -239,28 +253,33 @@ public final class RestSource implements AutoCloseable {
         }
     }
 
-    /** How answers are read. */
+    /** Returns the storage profile that says what is asked and how the answers are read. */
     public StorageProfile profile() {
         return endpoint.profile();
     }
 
-    /** What messages and metrics call it. */
+    /** Returns the name of this source in messages and metrics. */
     public String name() {
         return profile().name();
     }
 
-    /** Everything of a round that ended then is in the view. */
+    /**
+     * Records that the view has all changes of the round that ended at a {@link System#nanoTime}.
+     */
     public void heard(long at) {
         heard = at;
         answered = true;
     }
 
-    /** Whether everything of a round is in the view. */
+    /** Whether the view has the changes of at least one whole round. */
     public boolean isAnswered() {
         return answered;
     }
 
-    /** Since the end of the last round that succeeded; since the start when there was none. */
+    /**
+     * Returns the time since the end of the last successful round, or since the start if there was
+     * none.
+     */
     public Duration age() {
         return Duration.ofNanos(System.nanoTime() - heard);
     }
@@ -270,7 +289,7 @@ public final class RestSource implements AutoCloseable {
         return Optional.ofNullable(problem);
     }
 
-    /** How far what it last said can be trusted. */
+    /** Returns how far the server's last answers can be trusted, by their age. */
     public Trust trust() {
         String why = problem().map(text -> ": " + text).orElse("");
         RestEndpoint.Timing timing = endpoint.timing();
@@ -285,7 +304,7 @@ public final class RestSource implements AutoCloseable {
         return age.compareTo(timing.staleAfter()) > 0 ? new Trust.Stale() : new Trust.Fresh();
     }
 
-    /** Ends all requests; nothing is told after that. */
+    /** Ends all requests. The listener is not called after that. */
     @Override
     public void close() {
         events.forEach(EventStream::end);

@@ -21,14 +21,21 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** TLS from PEM files. */
+/**
+ * Builds the {@link SSLContext} for a storage system's REST server. Kubernetes Secrets hold
+ * certificates and keys as PEM files, while the JDK wants key stores, so the files are loaded into
+ * stores in memory.
+ */
 final class TlsContext {
 
     private static final char[] NO_PASSWORD = new char[0];
 
     private TlsContext() {}
 
-    /** Reads the files. */
+    /**
+     * Reads the files. Without an authority the JVM's are trusted, and without a certificate none
+     * is sent.
+     */
     static SSLContext of(RestEndpoint.TlsFiles files) throws IOException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");

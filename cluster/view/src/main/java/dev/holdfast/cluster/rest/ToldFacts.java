@@ -13,13 +13,17 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * What the view has of one REST server. Rounds and reads of single volumes overlap, and of two
- * answers the one that was asked for later stands. Not thread-safe.
+ * Remembers which facts of one REST server were passed on to Holdfast's view of the cluster, so
+ * that only changes are passed on next.
+ *
+ * <p>Answers come from rounds, which poll everything, and from reads of single volumes. The two
+ * overlap, so a slow round could undo what a newer read has found. Of two answers about a volume,
+ * the one that was requested later therefore wins. Not thread-safe.
  */
 final class ToldFacts {
     private final NavigableMap<ObjectId, List<StorageFact>> told = new TreeMap<>();
 
-    /** For an object of each volume that was read alone, when that was asked for. */
+    /** When each volume was last requested alone, by the id that {@link #volumeOf} gives it. */
     private final Map<ObjectId, Long> readAlone = new HashMap<>();
 
     private long roundAsked = System.nanoTime();
@@ -28,7 +32,8 @@ final class ToldFacts {
      * Enters a round, and returns what it changes. An object that is gone has no facts.
      *
      * @param asked {@link System#nanoTime} of its start
-     * @param doubtful is told the volumes of which a later read has said something else
+     * @param doubtful gets the names of the volumes for which a later read disagrees with the
+     *     round, so that they can be read again
      */
     Map<ObjectId, List<StorageFact>> round(
             Map<ObjectId, List<StorageFact>> facts, long asked, Consumer<String> doubtful) {
@@ -44,7 +49,10 @@ final class ToldFacts {
         return enter(changed);
     }
 
-    /** The same for all objects of some volumes. Only a round tells that a whole volume is gone. */
+    /**
+     * Enters a read of all objects of some volumes, and returns what it changes. The read is
+     * dropped if the last round began after it. Only a round tells that a whole volume is gone.
+     */
     Map<ObjectId, List<StorageFact>> volumes(Map<ObjectId, List<StorageFact>> facts, long asked) {
         if (asked - roundAsked < 0) {
             return Map.of();
@@ -90,7 +98,8 @@ final class ToldFacts {
     }
 
     /**
-     * Adds what an object says to the facts of a round. What is unchanged is then not kept twice.
+     * Adds an object's facts to those of a round. Unchanged facts reuse the remembered instances,
+     * so that they are not in memory twice.
      */
     void share(ObjectId id, List<StorageFact> said, Map<ObjectId, List<StorageFact>> facts) {
         var known = told.floorEntry(id);

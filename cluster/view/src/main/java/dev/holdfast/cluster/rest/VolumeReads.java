@@ -14,16 +14,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads single volumes of one server, one request at a time. Those that are wanted meanwhile share
- * the next.
+ * Queues the reads of single volumes from one storage system's REST server. A pod that is being
+ * scheduled needs fresher facts than the last full poll (round) has, but many pods or events at
+ * once must not flood the server. So only one request runs at a time, and the volumes that are
+ * wanted meanwhile share the next request, as far as they fit.
  */
 final class VolumeReads implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeReads.class);
 
-    /** A round is cheaper than more reads. */
+    /** If more volumes than this wait, one round is cheaper than their reads, and replaces them. */
     private static final int MOST_WANTED = 500;
 
-    /** One thing that happens causes several events. */
+    /**
+     * How long a read that no pod waits for is delayed, because one change causes several events.
+     */
     private static final Duration GATHER = Duration.ofMillis(100);
 
     private final Reader reader;
@@ -51,8 +55,8 @@ final class VolumeReads implements Runnable {
     }
 
     /**
-     * For a pod. The result completes when a read that starts after this call is over, however it
-     * ended.
+     * Reads a volume without delay, because a pod waits for it. The result completes when a read
+     * that starts after this call is over, however it ended.
      */
     synchronized CompletableFuture<?> now(String volume) {
         soon(volume);
@@ -60,6 +64,7 @@ final class VolumeReads implements Runnable {
         return wanted.getOrDefault(volume, CompletableFuture.completedFuture(null));
     }
 
+    /** Queues a read of a volume. */
     synchronized void soon(String volume) {
         wanted.computeIfAbsent(volume, _ -> new CompletableFuture<>());
         any.release();

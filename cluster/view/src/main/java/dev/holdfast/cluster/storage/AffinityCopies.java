@@ -7,10 +7,18 @@ import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copies;
 import java.util.Set;
 
-/** What the node affinity tells of a volume whose copies no storage system lists. */
+/**
+ * Tells where a volume's data is when no storage system lists its copies, so that only the
+ * PersistentVolume's node affinity is known. An affinity says where the volume can be attached,
+ * which need not be where its data is. It is believed where the two must agree, as for a disk on
+ * one node or in one zone. Otherwise the place is unknown, with a reason for the user.
+ */
 public final class AffinityCopies {
 
-    /** Their disks have a copy in each zone that they name: regional and zone-redundant disks. */
+    /**
+     * The drivers whose disks have a copy in each zone that the affinity names: regional and
+     * zone-redundant disks.
+     */
     private static final Set<String> REPLICATING =
             Set.of(
                     "pd.csi.storage.gke.io",
@@ -19,7 +27,9 @@ public final class AffinityCopies {
                     "disk2.csi.azure.com",
                     "azureDisk");
 
-    /** Disks of clouds that name one data centre, and call it a region or a location. */
+    /**
+     * The drivers of clouds whose disks name one data centre, and call it a region or a location.
+     */
     private static final Set<String> ONE_DATA_CENTRE =
             Set.of(
                     "csi.hetzner.cloud",
@@ -29,7 +39,7 @@ public final class AffinityCopies {
 
     private AffinityCopies() {}
 
-    /** The affinity speaks, or nobody does. */
+    /** Returns that the affinity tells where a volume's data is, or else why that is unknown. */
     public static Copies of(PersistentVolume volume) {
         String driver = volume.driver();
         NamedPlaces places = NamedPlaces.of(volume.affinity());

@@ -19,8 +19,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The copies that one storage system lists, by volume key. Objects and volumes may come in any
- * order. Not thread-safe: it belongs to whoever builds the view.
+ * Joins the objects of one storage system with PersistentVolumes, to tell which nodes have the
+ * copies (replicas) of each volume. The answer depends on several objects, such as Longhorn's
+ * Volume, Replicas and Nodes, and these may arrive in any order.
+ *
+ * <p>So their facts are indexed by <i>key</i>, the storage system's name for a volume. A change
+ * returns the keys that it affects, and only those volumes need to be worked out again. Not
+ * thread-safe: it belongs to the thread that builds the view of the cluster.
  */
 public final class CopyIndex {
     private final StorageProfile profile;
@@ -34,12 +39,12 @@ public final class CopyIndex {
     private final Map<String, String> keysByAlias = new HashMap<>();
     private Trust trust = new Trust.Fresh();
 
-    /** Empty. */
+    /** Creates an empty index for the storage system that a profile describes. */
     public CopyIndex(StorageProfile profile) {
         this.profile = profile;
     }
 
-    /** Whose index it is. */
+    /** Returns the profile of the storage system. */
     public StorageProfile profile() {
         return profile;
     }
@@ -88,7 +93,7 @@ public final class CopyIndex {
     }
 
     /**
-     * Enters what an object says now, in place of what it said before; nothing when it is gone.
+     * Replaces the facts of one object. An empty list means that the object is gone.
      *
      * @return the keys of the volumes whose copies may have changed
      */
@@ -241,9 +246,9 @@ public final class CopyIndex {
     }
 
     /**
-     * Where the copies of a volume lie, as far as known.
+     * Returns where the copies of a volume are, as far as that is known.
      *
-     * @param nodeName from the name that the storage system uses for a node to the Node's
+     * @param nodeName translates the storage system's name for a node into the name of the Node
      */
     public Copies copies(PersistentVolume volume, String key, UnaryOperator<String> nodeName) {
         return profile.copies().isEmpty()
@@ -251,7 +256,10 @@ public final class CopyIndex {
                 : reading(volume, key).copies(nodeName);
     }
 
-    /** Returns whether a volume's data is wanted, with what the storage system adds to that. */
+    /**
+     * Returns whether a volume's data is still wanted, by its PersistentVolume and by what the
+     * storage system says.
+     */
     public VolumeRetention retention(PersistentVolume volume, String key) {
         if (profile.copies().isEmpty()
                 || volume.retention() == VolumeRetention.RELEASED_FOR_DELETION) {
@@ -295,13 +303,19 @@ public final class CopyIndex {
 
     /** How far what a storage system last said can be trusted. */
     public sealed interface Trust {
-        /** It is watched. */
+        /** The storage system's objects are up to date. */
         record Fresh() implements Trust {}
 
-        /** It is not heard of for a while; copies are marked so. */
+        /**
+         * Nothing was heard of the storage system for a while. Its copies still count, and are
+         * marked as stale.
+         */
         record Stale() implements Trust {}
 
-        /** It is too old, or was never heard of: the volume's affinity speaks. */
+        /**
+         * The last answer is too old, or there never was one. Only a volume's node affinity can
+         * tell where its data is.
+         */
         record Lost(String cause) implements Trust {}
     }
 }

@@ -20,7 +20,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * Objects that stand for copies.
+ * The section {@code copies} of a {@link StorageProfile}: which objects of a storage system
+ * describe the copies (replicas) of volumes, and how to read them. Longhorn, for example, has one
+ * Replica object for each copy, while other systems list all copies in one object. The rules give
+ * each copy's volume, node and state, and say how many copies a volume needs.
  *
  * @param key where an object names its volume; with items it may read the item as {@code @item}
  * @param items where one object lists several copies (a list, or a map whose keys appear as
@@ -30,25 +33,28 @@ import java.util.stream.Collectors;
  * @param links answers to other REST requests that a copy is joined with
  * @param node where a copy names its node
  * @param nodeLabel the node label that carries this name, where it is not the Node's own
- * @param only what makes it a copy or a tie-breaker
- * @param states the first whose conditions hold is the copy's state; none: Unknown
+ * @param only the conditions that an object or item must all meet to be a copy or a tie-breaker,
+ *     which votes without having data
+ * @param states the first rule whose conditions hold gives the copy's state; without one it is
+ *     Unknown
  * @param usable how many copies must live for the volume to attach: One, Majority, All or a number
- * @param usableOfTwo the same where there are two, and no tie-breaker
- * @param quorum where the storage system states how many: off, majority, all or a number. It
- *     replaces both
+ * @param usableOfTwo replaces {@code usable} for a volume with two copies and no tie-breaker
+ * @param quorum where the storage system states how many copies must live: off, majority, all or a
+ *     number. It replaces {@code usable} and {@code usableOfTwo}
  * @param together whether the items of one object can only be used together
  * @param unused the state that all copies of a volume have until it is attached for the first time
- * @param affinity the label by which the volume's node affinity names nodes with copies; by others
- *     it names those that reach them over the network. When absent, any label that can name a place
+ * @param affinity the label by which the volume's node affinity names the nodes with copies. Other
+ *     labels there name nodes that reach the copies over the network. When absent, any label that
+ *     can name a place counts
  * @param moving when one of these holds, a current copy is asked to move
  * @param deleted when one of these holds for each copy of a volume, the storage system is deleting
  *     that volume
- * @param clients when one of these holds, it has neither data nor a vote, and ends {@code
- *     usableOfTwo}
+ * @param clients when one of these holds, the host only uses the volume. It has neither data nor a
+ *     vote, and {@code usableOfTwo} no longer applies
  * @param disk where a copy names its disk, of those in {@link NodeRules#disks}
- * @param since where it tells when it last became current; the latest time counts
- * @param id what differs for a new copy on the same node
- * @param filled where it tells when its last rebuild ended
+ * @param since where a copy tells when it last became current; the latest time counts
+ * @param id a value that differs for a new copy on the same node
+ * @param filled where a copy tells when its last rebuild ended
  * @param outside whether copies may lie on hosts that are no nodes. The states must then tell
  *     whether the host is online
  */
@@ -130,7 +136,7 @@ public record CopyRules(
                                         .anyMatch(label -> label.key().equals(affinity.get())));
     }
 
-    /** How many of these copies must live for the volume to attach. */
+    /** Returns how many copies must live for a volume with this number of copies to attach. */
     Amount usable(int copies) {
         return (copies == 2 ? usableOfTwo.orElse(usable) : usable).amount();
     }

@@ -12,10 +12,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A volume cut into parts, each with a set of nodes that hold it. Each node of any set is a copy
- * with the node as {@code @key}; {@code @whole} is true when it is in every set, and only then
- * holds all of the volume; {@code @current} is true when every part's list of current nodes has it,
- * false when one has not, and absent where a part does not say.
+ * The rules of a storage profile for a system that cuts a volume into parts, and keeps each part on
+ * its own set of nodes, as Portworx can. A node then has a whole copy only if it is in every set.
+ *
+ * <p>Each node of any set becomes one item for the {@link CopyRules}, with three fields:
+ *
+ * <ul>
+ *   <li>{@code @key} is the node.
+ *   <li>{@code @whole} is true if the node is in every set.
+ *   <li>{@code @current} is true if every part lists the node as current, false if one does not,
+ *       and absent if a part does not say.
+ * </ul>
  *
  * @param sets the list of sets
  * @param members the list of nodes in one set

@@ -8,7 +8,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** What the copies of one volume come to. */
+/**
+ * Reduces what a storage system lists for one volume to the copies and votes that count. The list
+ * may have a failed replica beside its replacement on the same node, or several tie-breakers, which
+ * vote without having data. Counting each entry would misjudge the volume.
+ */
 final class CopyStates {
     private static final List<Copy.State> BEST_FIRST =
             List.of(
@@ -24,8 +28,8 @@ final class CopyStates {
     private CopyStates() {}
 
     /**
-     * The copies and their tie-breakers. Several tie-breakers share one vote, which their majority
-     * has. So it is unknown whether any one of them counts.
+     * Returns the copies together with their tie-breakers. Several tie-breakers share one vote,
+     * which their majority has. So it is unknown whether any one of them counts.
      */
     static List<Copy> withOneMoreVote(List<Copy> copies, List<Copy> tieBreakers) {
         List<Copy> all = new ArrayList<>(copies);
@@ -40,8 +44,9 @@ final class CopyStates {
     }
 
     /**
-     * Copies by the names of their Nodes, sorted. Leftovers beside a better copy of the same volume
-     * on the same node (a failed replica that was rebuilt there) say nothing and are left out.
+     * Returns the copies with the names of their Nodes, sorted by node. A node keeps all its
+     * current copies, or else its best one. Leftovers beside a better copy, such as a failed
+     * replica that was rebuilt there, say nothing and are left out.
      */
     static List<Copy> merged(List<Copy> listed, UnaryOperator<String> nodeName) {
         Map<String, List<Copy>> byNode = new TreeMap<>();

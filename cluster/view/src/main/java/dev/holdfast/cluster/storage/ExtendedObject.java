@@ -8,7 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** An object with further fields. A copy would read all of it, and a dump keeps what is read. */
+/**
+ * Adds fields such as {@code @key} to a parsed object, for the paths of a storage profile to read,
+ * without changing or copying the object. Holdfast's dumps keep only the fields that were read.
+ * Copying would read every field, and so put the whole object into the dump.
+ */
 final class ExtendedObject extends AbstractMap<Object, Object> {
     private final Map<?, ?> object;
     private final Map<Object, Object> further = new HashMap<>();
@@ -39,7 +43,7 @@ final class ExtendedObject extends AbstractMap<Object, Object> {
         return all.entrySet();
     }
 
-    /** The objects of a list, or those of a map, each with its key as {@code @key}. */
+    /** Returns the objects in a list or a map. An object from a map has its key as {@code @key}. */
     static List<Map<Object, Object>> itemsOf(@Nullable Object listed) {
         List<Map<Object, Object>> items = new ArrayList<>();
         if (listed instanceof List<?> list) {

@@ -16,13 +16,16 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * The objects that stand for nodes.
+ * The section {@code nodes} of a {@link StorageProfile}: how to read the storage system's own
+ * object for each node. A Kubernetes Node can be Ready while the storage on it is down, or has a
+ * failed or full disk. These rules tell whether the copies on a node can serve, and whether the
+ * node takes new ones.
  *
- * @param node where it names its node
+ * @param node where the object names its node
  * @param down when one of these holds the storage does not serve there
  * @param heartbeat a value that changes while the storage serves there
- * @param quorum where a majority of these nodes must run for any volume to be served
- * @param disks those that copies name
+ * @param quorum present if a majority of these nodes must run for any volume to be served
+ * @param disks how to read the node's disks, which copies refer to by id
  * @param closed when one of these holds the node takes no new copies
  */
 public record NodeRules(
@@ -47,10 +50,10 @@ public record NodeRules(
     }
 
     /**
-     * A value that changes while somebody lives.
+     * A value that changes while the storage on a node runs.
      *
-     * @param within how long it may stay the same; measured here, since the clocks of two machines
-     *     are not compared, and so of no effect in a dump
+     * @param within how long the value may stay the same. Holdfast measures this on its own clock,
+     *     since the clocks of two machines are not compared. So it has no effect in a dump
      */
     public record Heartbeat(ValuePath path, Duration within) {}
 
@@ -102,7 +105,10 @@ public record NodeRules(
             states = List.copyOf(states);
         }
 
-        /** Empty if the object does not tell of disks. */
+        /**
+         * Returns by disk id the best state that a copy there can have; empty if the node's object
+         * does not tell of disks.
+         */
         Optional<Map<String, Copy.State>> of(Object node) {
             return Optional.ofNullable(items.read(node))
                     .map(disks ->
@@ -128,7 +134,7 @@ public record NodeRules(
      * @param closed an item of {@code specs} that somebody has switched off
      * @param booked a disk without room for a new copy
      * @param free where a disk has its free space
-     * @param size and all its space
+     * @param size where a disk has its total space
      */
     public record Room(
             ValuePath specs,
@@ -159,7 +165,10 @@ public record NodeRules(
         }
     }
 
-    /** Present if the node of an object takes no new copies. */
+    /**
+     * Returns why the node of an object takes no new copies: it is switched off, none of its disks
+     * is ready, or none has room. Empty if it takes them.
+     */
     Optional<StorageFact.Closed> closed(String profile, Object object) {
         List<Map<Object, Object>> all =
                 disks.map(rules -> ExtendedObject.itemsOf(rules.items.read(object)))

@@ -9,7 +9,12 @@ import java.util.stream.Stream;
 
 /**
  * Corrects what each copy of one volume says about itself by the connections between the copies.
- * After a split brain, for example, both sides call themselves current.
+ * With DRBD, a copy that is cut off from its peers may miss writes and still call itself current.
+ * After a split brain, both sides do.
+ *
+ * <p>This class decides which copies really have the newest data, which count for the volume's
+ * quorum, and which may have writes that the others lack. A <i>writer</i> is a copy on whose host
+ * the volume is in use.
  */
 final class PeerLinks {
     private final List<ListedCopy> all;
@@ -34,7 +39,7 @@ final class PeerLinks {
                 && (one.copy().serves() || one.copy().state() == Copy.State.TieBreaker);
     }
 
-    /** Returns a copy with the state and the standing that its connections leave it. */
+    /** Returns a copy with its state and its vote corrected by its connections. */
     Copy judge(ListedCopy one) {
         Copy copy = one.copy();
         if (!copy.hasData()) {
@@ -60,7 +65,10 @@ final class PeerLinks {
         return votes ? copy.with(Copy.Standing.VOTES) : copy;
     }
 
-    /** The side that is in use has the newest writes. If no side is, each may have them. */
+    /**
+     * Whether a copy may lack some writes. The side where the volume is in use has the newest
+     * writes. If it is in use nowhere, each side may have them.
+     */
     private boolean mayLackWrites(ListedCopy one) {
         boolean aMajorityWrites = needsQuorum && !writers.isEmpty();
         if (!aMajorityWrites
@@ -83,14 +91,19 @@ final class PeerLinks {
         return newest.anyMatch(other -> areCutOff(one, other));
     }
 
-    /** Two copies that reach only the writer are no quorum without it, so only the first counts. */
+    /**
+     * Whether a current copy does not count for the quorum. Two copies that reach only the writer
+     * are no quorum without it, so only the first by node name counts.
+     */
     private boolean losesVote(ListedCopy one) {
         return current.stream()
                 .anyMatch(other -> other.node().compareTo(one.node()) < 0 && areCutOff(one, other));
     }
 
     /**
-     * A copy in doubt has no writes of its own if it is connected, or its peers went on without it.
+     * Whether a copy of unknown state may have writes that the others lack. After a split brain it
+     * may. Otherwise it has none if it is connected to a current copy, or its peers went on without
+     * it.
      */
     private boolean mayBeAhead(ListedCopy one) {
         if (isSplit(one)) {

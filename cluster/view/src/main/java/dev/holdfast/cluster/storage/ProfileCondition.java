@@ -10,8 +10,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A test of one value of an object; exactly one of {@code is}, {@code in}, {@code notIn}, {@code
- * has}, {@code hasNone}, {@code startsWith} is given.
+ * A test of one value of a storage system's object, as a {@link StorageProfile} writes it. Profiles
+ * use such tests to say, for example, when a replica has failed or a node is down. A condition has
+ * a path and exactly one of {@code is}, {@code in}, {@code notIn}, {@code has}, {@code hasNone} and
+ * {@code startsWith}.
  *
  * @param in holds when the value is there and, written as text, one of these
  * @param notIn holds when the value is there and none of these
@@ -47,7 +49,7 @@ public record ProfileCondition(
         }
     }
 
-    /** Whether all hold. */
+    /** Whether all conditions hold for an object; true if there are none. */
     static boolean all(List<ProfileCondition> conditions, Object tree) {
         for (ProfileCondition condition : conditions) {
             if (!condition.holds(tree)) {
@@ -57,12 +59,12 @@ public record ProfileCondition(
         return true;
     }
 
-    /** Whether one holds. */
+    /** Whether at least one condition holds for an object. */
     static boolean any(List<ProfileCondition> conditions, Object tree) {
         return conditions.stream().anyMatch(condition -> condition.holds(tree));
     }
 
-    /** Whether it holds for an object. */
+    /** Whether this condition holds for an object. */
     public boolean holds(Object tree) {
         @Nullable Object value = path.read(tree);
         if (is.isPresent()) {
@@ -105,7 +107,10 @@ public record ProfileCondition(
         };
     }
 
-    /** YAML has three spellings of each truth value. */
+    /**
+     * Whether a text is among some values. YAML has three spellings of each truth value, so {@code
+     * True} also matches {@code true}.
+     */
     private static boolean has(Collection<String> values, String text) {
         return values.contains(text)
                 || YamlFlags.of(text).filter(flag -> values.contains(flag.toString())).isPresent();

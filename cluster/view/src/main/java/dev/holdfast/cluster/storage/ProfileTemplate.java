@@ -9,10 +9,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A text made of values of an object: one path, or paths in braces with text between them. What
- * stands behind a bar is taken where the value is absent or empty, a path when it begins with
- * <code>@</code>: <code>{name}/{number|0}</code>. A value that is missing and has nothing in its
- * place makes the whole text empty.
+ * Builds a text from the values of an object, for a {@link StorageProfile}. A storage system may
+ * spread a volume's key over several fields, such as a name and a number.
+ *
+ * <p>A template is one path, or paths in braces with text between them: <code>{name}/{number|0}
+ * </code>. What follows a bar is the fallback for an absent or empty value, and is itself a path if
+ * it begins with <code>@</code>. A missing value without a fallback makes the whole text empty.
  */
 public record ProfileTemplate(List<Part> parts) {
     private static final Pattern PART =
@@ -24,9 +26,9 @@ public record ProfileTemplate(List<Part> parts) {
     }
 
     /**
-     * Reads the text form.
+     * Parses a template.
      *
-     * @throws IllegalArgumentException when the text is none
+     * @throws IllegalArgumentException when the text is no template
      */
     public static ProfileTemplate of(String text) {
         if (!text.contains("{")) {
@@ -53,7 +55,7 @@ public record ProfileTemplate(List<Part> parts) {
         return new ProfileTemplate(parts);
     }
 
-    /** The paths that it reads. */
+    /** Returns the paths that the template reads, without those of fallbacks. */
     List<ValuePath> paths() {
         return parts.stream()
                 .filter(Part.Value.class::isInstance)
@@ -90,7 +92,7 @@ public record ProfileTemplate(List<Part> parts) {
 
     /** A piece of the text. */
     public sealed interface Part {
-        /** Stands there as it is. */
+        /** Literal text. */
         record Text(String text) implements Part {}
 
         /** A value of the object, or what is taken in its place. */

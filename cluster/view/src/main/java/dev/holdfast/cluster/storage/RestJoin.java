@@ -1,10 +1,12 @@
 package dev.holdfast.cluster.storage;
 
 /**
- * Joins a copy with an item of another REST answer.
+ * Joins a copy of a volume with an object from another answer of the same REST server. A copy's own
+ * entry may not say enough: whether its node is online, for example, is in the list of nodes. After
+ * the join, the conditions of a {@link StorageProfile} can read that object as a field of the copy.
  *
- * @param as the field under which the copy has the item
- * @param request whose answer has it
- * @param by the item's id, as the copy names it
+ * @param as the name of the field under which the copy gets the object
+ * @param request the name of the request whose answer has the object
+ * @param by builds the object's id from the copy's fields
  */
 public record RestJoin(String as, String request, ProfileTemplate by) {}

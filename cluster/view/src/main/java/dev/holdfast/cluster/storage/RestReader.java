@@ -9,12 +9,16 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the answers of a storage system's REST server as its profile says. */
+/**
+ * Turns the answers of a storage system's REST server into {@link StorageFact}s. Each object in an
+ * answer gets an {@link ObjectId} as if it were a custom resource, so that {@link StorageReader}
+ * can apply the storage profile to it in the usual way.
+ */
 public final class RestReader {
     private RestReader() {}
 
     /**
-     * What all answers say together.
+     * Returns the facts of all objects in a complete set of answers.
      *
      * @param answers by request, the objects by their ids
      */
@@ -23,7 +27,12 @@ public final class RestReader {
         return read(profile, answers, answers);
     }
 
-    /** The same for some objects, whose copies are joined with the objects of other answers. */
+    /**
+     * Returns the facts of the objects in some answers.
+     *
+     * @param answers by request, the objects by their ids
+     * @param linked the answers that copies are {@linkplain RestJoin joined} with, in the same form
+     */
     public static Map<ObjectId, List<StorageFact>> read(
             StorageProfile profile,
             Map<String, Map<String, Map<?, ?>>> answers,
@@ -34,7 +43,10 @@ public final class RestReader {
         return facts;
     }
 
-    /** Reads the objects of one request by their ids, and hands out what they say. */
+    /**
+     * Returns a consumer that takes the objects of one request with their ids, one at a time, and
+     * passes their facts to {@code facts}.
+     */
     public static BiConsumer<String, Map<?, ?>> each(
             StorageProfile profile,
             String request,

@@ -14,13 +14,16 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is asked of a storage system's REST server. Where the server is, and who may ask it, is the
- * administrator's configuration and not the profile's.
+ * The section {@code rest} of a {@link StorageProfile}, for a storage system that tells of its
+ * volumes through a REST API and not in custom resources. It lists the requests to make, and where
+ * each answer has its objects. The server's address and the credentials differ between clusters, so
+ * they are in the administrator's configuration and not here.
  *
- * @param requests all of which are made, in this order, each time
- * @param events paths of server-sent event streams, on whose events a volume or everything is asked
- *     again
- * @param services the usual ones, which commands suggest and never call by themselves
+ * @param requests the requests of one poll, which are made in this order
+ * @param events paths of server-sent event streams. After an event, one volume or everything is
+ *     requested again
+ * @param services the Services under which the server is usually installed. Commands suggest them,
+ *     and never call them by themselves
  */
 public record RestRequests(
         @Schema.Required List<Request> requests,
@@ -28,13 +31,14 @@ public record RestRequests(
         List<Service> services,
         Optional<OneVolume> oneVolume) {
     /**
-     * How to ask for single volumes. The name of a volume is its key, and the id of each of its
-     * objects, up to the first slash.
+     * How to ask for single volumes between two polls. A volume's name is the part before the first
+     * slash, both in its key and in the id of each of its objects.
      *
-     * @param request the one whose objects the answer has
-     * @param parameter of that request's query, which may be repeated
-     * @param path in place of it, that of a volume's one object, up to its name
-     * @param event where the data of an event has the name
+     * @param request the name of the request whose kind of objects the answer has
+     * @param parameter the query parameter of that request that names a volume, and may be repeated
+     * @param path instead of {@code parameter}, the path to which a volume's name is appended to
+     *     get its one object
+     * @param event where the data of an event has the volume's name
      */
     public record OneVolume(
             String request,
@@ -48,7 +52,7 @@ public record RestRequests(
             path.ifPresent(RestRequests::checkPath);
         }
 
-        /** The name in a key or an id. */
+        /** Returns the volume's name in a key or an id. */
         public static String nameIn(String key) {
             int slash = key.indexOf('/');
             return slash < 0 ? key : key.substring(0, slash);
@@ -62,8 +66,9 @@ public record RestRequests(
     public record Service(String name, int port, Optional<Boolean> tls) {}
 
     /**
-     * The one field of what stands for the answer to a request with {@link Request#onlyCommands}
-     * that has failed. A request that the server lacks or refuses has no answer at all.
+     * The only field of the placeholder that is stored when a request with {@link
+     * Request#onlyCommands} has failed. A request that the server lacks or refuses gets no
+     * placeholder.
      */
     public static final String FAILED = "holdfast.dev/failed";
 
@@ -87,15 +92,15 @@ public record RestRequests(
      * One request, which may take several pages.
      *
      * @param path below the server's address
-     * @param body of a POST, JSON; without it a GET is made
+     * @param body the JSON body of a POST; without it a GET is made
      * @param items where the answer has the list of objects; without it the answer is the list
      * @param id what tells one object from the others
      * @param oneByOne what to ask where the server refuses the whole answer as too large
      * @param optional whether a dump may lack the answer, and a server the path
      * @param onlyCommands whether the running service leaves it out. Its failure does not fail the
      *     round, and a dump may lack the answer
-     * @param keep all that copies read of the objects that they are joined with; empty for
-     *     everything
+     * @param keep for objects that copies are joined with, the fields that the copies read, so that
+     *     the rest need not stay in memory; empty for all fields
      */
     public record Request(
             String name,
@@ -123,7 +128,7 @@ public record RestRequests(
             return traced.copy();
         }
 
-        /** The answer that has all these objects in one page. */
+        /** Builds the answer that a server would give with all these objects in one page. */
         public Object answer(Collection<Map<?, ?>> objects) {
             Object answer = List.copyOf(objects);
             for (ValuePath.Step step : items.map(ValuePath::steps).orElse(List.of()).reversed()) {
@@ -155,10 +160,10 @@ public record RestRequests(
         }
 
         /**
-         * Adds one item of an answer by its id.
+         * Adds one item of an answer to {@code objects}, under its id.
          *
-         * @param kept what stays of it
-         * @throws IllegalArgumentException when it has no id, or that of another
+         * @param kept returns what to keep of the item
+         * @throws IllegalArgumentException when the item has no id, or that of another item
          */
         public void add(
                 @Nullable Object item,
@@ -194,10 +199,11 @@ public record RestRequests(
     }
 
     /**
-     * A GET for the ids of all objects, and one for each object.
+     * The fallback for an answer that is too large: one GET for the ids of all objects, and then
+     * one for each object.
      *
      * @param ids where the first answer has the list of ids
-     * @param each the path of one object, up to its id
+     * @param each the path to which an object's id is appended
      */
     public record OneByOne(String path, ValuePath ids, String each) {
         public OneByOne {

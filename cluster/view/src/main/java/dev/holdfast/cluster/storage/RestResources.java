@@ -4,8 +4,9 @@ import dev.holdfast.kube.ApiResource;
 import java.util.Map;
 
 /**
- * The answers to a REST request, named as a resource of a group that no API server has. So the
- * rules of a profile read them as they read custom resources.
+ * Names the answers to a REST request as if they were a Kubernetes resource, in a group such as
+ * {@code rest:linstor} that no API server has. The rules of a {@link StorageProfile} select objects
+ * by resource, so the same rules then work for REST servers and for custom resources.
  */
 final class RestResources {
     private static final String GROUP = "rest:";
@@ -13,7 +14,7 @@ final class RestResources {
 
     private RestResources() {}
 
-    /** The answers to a profile's request. */
+    /** Returns the resource that stands for the answers to one request of a profile. */
     static ApiResource of(String profile, String request) {
         return new ApiResource(GROUP + profile, VERSION, request, request, false);
     }
@@ -28,6 +29,7 @@ final class RestResources {
                 Map.entry("namespaced", false));
     }
 
+    /** Whether a resource stands for the answers to a REST request. */
     static boolean isOne(ApiResource resource) {
         return resource.group().startsWith(GROUP);
     }

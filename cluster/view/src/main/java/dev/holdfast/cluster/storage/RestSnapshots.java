@@ -15,7 +15,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Reads the snapshots of LINSTOR and Mayastor from the answers of their REST servers. */
+/**
+ * Reads the snapshots of LINSTOR and Mayastor from the answers of their REST servers. These systems
+ * keep a snapshot on the disks of particular nodes, which need not have a copy of the volume any
+ * more. Wiping such a node can destroy the snapshot's last copy, so Holdfast's commands need to
+ * know which nodes have a complete one.
+ */
 public final class RestSnapshots {
     private static final String SNAPSHOTS = "snapshots";
 
@@ -101,7 +106,10 @@ public final class RestSnapshots {
                 .isPresent();
     }
 
-    /** A copy is {@code online} only while its node reports it, so a wiped copy never is. */
+    /**
+     * Reads a snapshot of Mayastor. A copy is {@code online} only while its node reports it, so a
+     * wiped copy never is.
+     */
     private static DiskImage ofMayastor(Field snapshot, Map<String, Map<?, ?>> pools) {
         Field definition = snapshot.at("definition");
         String status = definition.at("metadata").at("status").text();

@@ -17,20 +17,25 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * How a storage system tells where the copies of a volume lie: in custom resources, or over REST.
- * It is data: a YAML file that an administrator can add ({@link StorageProfiles}).
+ * Describes how one storage system tells where the copies (replicas) of a volume are. Kubernetes
+ * does not know that, and each system publishes it in its own way, in custom resources or over
+ * REST. A profile says which objects to read, and what their fields mean.
  *
- * @param name of the source, unique
- * @param drivers CSI drivers or plug-ins whose PersistentVolumes it speaks for
- * @param join which value of the PersistentVolume its objects name
+ * <p>A profile is a YAML file, so an administrator can add a system without code ({@link
+ * StorageProfiles}). The components of this record are the sections of that file.
+ *
+ * @param name the profile's unique name
+ * @param drivers the CSI drivers or volume plug-ins whose PersistentVolumes it describes
+ * @param join which value of a PersistentVolume the system's objects refer to
  * @param rest what is asked, when its objects come over REST and not as custom resources
- * @param copies the objects that list copies; without it the PersistentVolume's affinity speaks
+ * @param copies the objects that list copies; without them the PersistentVolume's node affinity is
+ *     used
  * @param volume the object that says how many copies there are to be
  * @param nodes the objects that say whether the storage serves on a node
- * @param pods its pods that serve the copies on their node, if a drain evicts them
- * @param rebuilds the settings that decide whether it rebuilds a copy
- * @param failover how it can delete the pods of a dead node, so that they start elsewhere
- * @param namespaces where it is usually installed
+ * @param pods the system's pods that serve the copies on their node, if a drain evicts them
+ * @param rebuilds the settings that decide whether the system rebuilds a copy
+ * @param failover how the system can delete the pods of a dead node, so that they start elsewhere
+ * @param namespaces where the system is usually installed
  */
 public record StorageProfile(
         String name,
@@ -94,12 +99,17 @@ public record StorageProfile(
         }
     }
 
-    /** Every custom resource that it needs, once; none when it is read over REST. */
+    /**
+     * Returns each custom resource that the profile needs, once; none if the system is read over
+     * REST.
+     */
     public List<ApiResource> resources() {
         return rest.isPresent() ? List.of() : needed();
     }
 
-    /** Everything that it reads where it is there. */
+    /**
+     * Returns all resources that the profile can read: the needed ones, and the optional settings.
+     */
     List<ApiResource> sources() {
         return Stream.of(
                         needed().stream(),
@@ -110,7 +120,9 @@ public record StorageProfile(
                 .toList();
     }
 
-    /** The settings that switch its habits on. */
+    /**
+     * Returns for each optional behaviour of the storage system the setting that switches it on.
+     */
     Map<StorageHabit, Setting> habits() {
         Map<StorageHabit, Setting> all = new EnumMap<>(StorageHabit.class);
         for (StorageHabit habit : StorageHabit.values()) {
@@ -144,7 +156,7 @@ public record StorageProfile(
                 .toList();
     }
 
-    /** Whether it may keep copies on hosts that are no nodes of the cluster. */
+    /** Whether the storage system may keep copies on hosts that are no nodes of the cluster. */
     public boolean runsOutside() {
         return copies.flatMap(CopyRules::outside).orElse(false);
     }
@@ -160,7 +172,8 @@ public record StorageProfile(
     }
 
     /**
-     * Whether it describes volumes that have several copies, or that attach away from their copy.
+     * Whether the profile describes volumes that have several copies, or that attach away from
+     * their copy.
      */
     public boolean replicates() {
         return copies.filter(rules ->
@@ -175,12 +188,15 @@ public record StorageProfile(
         return VolumeState.unread(name, drivers.getFirst(), name + ": " + cause);
     }
 
-    /** Whether it speaks for this volume. */
+    /** Whether the profile describes the driver of a volume. */
     public boolean speaksFor(PersistentVolume volume) {
         return drivers.contains(volume.driver());
     }
 
-    /** Whether volumes lose their copies on the node of a pod while it is down. */
+    /**
+     * Whether a pod is one of the storage system's {@link Pods}, without which the copies on its
+     * node are unavailable.
+     */
     public boolean needs(PodState pod) {
         return pods.filter(own ->
                         own.namespace.equals(pod.namespace()) && pod.name().startsWith(own.prefix))
@@ -188,14 +204,14 @@ public record StorageProfile(
     }
 
     /**
-     * Pods of the storage system. The API server can tell them apart by these alone when one is
-     * evicted.
+     * The storage system's pods that serve copies. They are identified by namespace and name,
+     * because the API server has nothing else to tell them apart by when one is evicted.
      *
      * @param namespace where they run
      * @param prefix how their names begin
      * @param lifts when the system lifts the PodDisruptionBudget of such a pod; absent: never
-     * @param moves the setting with which it moves the last copies from a cordoned node
-     * @param movesAll the same for all copies
+     * @param moves the setting with which the system moves the last copies from a cordoned node
+     * @param movesAll the setting with which it moves all copies from a cordoned node
      */
     public record Pods(
             String namespace,
@@ -211,9 +227,10 @@ public record StorageProfile(
     }
 
     /**
-     * When a system lifts a budget after the cordon of its node.
+     * When the storage system removes its pod's PodDisruptionBudget after the node was cordoned, so
+     * that a drain can go on.
      *
-     * @param always the setting with which it needs nothing for that
+     * @param always the setting with which it does so whatever {@code needs} says
      * @param detached the setting with which detached volumes do not count
      */
     public record Lifts(
@@ -239,7 +256,8 @@ public record StorageProfile(
             Optional<String> delay) {}
 
     /**
-     * A disk with no more free space than this is full.
+     * The setting with the percentage of free space at or below which the storage system counts a
+     * disk as full.
      *
      * @param percent where the setting has its value
      * @param otherwise the default
@@ -247,11 +265,13 @@ public record StorageProfile(
     public record LeastFree(@Schema.Required Setting setting, ValuePath percent, int otherwise) {}
 
     /**
-     * A setting that is on if all conditions hold for one object. Only commands ask the cluster for
-     * it.
+     * A setting of the storage system. It is on if all conditions of {@code when} hold for one
+     * object. Only commands ask the cluster for it.
      *
-     * @param volumeOn when one of these holds for a {@link Volume}, it is on for that one
-     * @param volumeOff the opposite
+     * @param volumeOn when one of these holds for a {@link Volume}, the setting is on for that
+     *     volume
+     * @param volumeOff when one of these holds for a {@link Volume}, the setting is off for that
+     *     volume
      */
     public record Setting(
             @Schema.Required ApiResource resource,
@@ -277,10 +297,10 @@ public record StorageProfile(
     }
 
     /**
-     * The object that stands for a volume.
+     * How to read the storage system's object for a volume as a whole.
      *
-     * @param wanted where the number of copies that are to be stands, or the list of them; without
-     *     it as many as are listed
+     * @param wanted where it has the desired number of copies, or a list of them; without it, as
+     *     many are wanted as are listed
      * @param opaque when one of these holds no node has a whole copy, so nothing is known of places
      * @param elsewhere when one of these holds, a volume without copies has its data outside the
      *     cluster

@@ -26,10 +26,12 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
 /**
- * The profiles of storage systems: those that are built in, and those of an administrator's files.
+ * Loads the {@link StorageProfile}s, the YAML files that tell Holdfast how to find the copies of
+ * volumes in a storage system. Some are built in. An administrator can add files for further
+ * systems, or replace a built-in profile.
  */
 public final class StorageProfiles {
-    /** The built-in ones, by the names of their files. */
+    /** The built-in profiles that read custom resources, by the names of their files. */
     private static final List<String> BUILT_IN =
             List.of(
                     "longhorn",
@@ -42,7 +44,7 @@ public final class StorageProfiles {
                     "directpv",
                     "azure-disk-v2");
 
-    /** Those that need to be told where their REST server is. */
+    /** The built-in profiles that read a REST server, whose address must be configured. */
     private static final List<String> BUILT_IN_REST = List.of("linstor", "mayastor", "portworx");
 
     private static final RecordDocument<StorageProfile> DOCUMENT =
@@ -71,13 +73,13 @@ public final class StorageProfiles {
 
     private StorageProfiles() {}
 
-    /** The profiles of custom resources that come with Holdfast. */
+    /** Returns the built-in profiles that read custom resources. */
     public static List<StorageProfile> builtIn() {
         return OF_RESOURCES;
     }
 
     /**
-     * The profiles of REST servers that come with Holdfast; each is of use with an address only.
+     * Returns the built-in profiles that read a REST server. Each is of use only with an address.
      */
     public static List<StorageProfile> builtInRest() {
         return OF_SERVERS;
@@ -96,8 +98,8 @@ public final class StorageProfiles {
     }
 
     /**
-     * An administrator's profiles, then the built-in ones of both kinds; the first that names a
-     * driver speaks for it, and one with a built-in name takes its place.
+     * Returns an administrator's profiles, followed by all built-in ones. The first profile that
+     * names a driver is used for it. A profile with the name of a built-in one replaces that.
      *
      * @param files one profile each
      * @throws InvalidProfileException when a file cannot be read as a profile
@@ -150,7 +152,10 @@ public final class StorageProfiles {
         return Boolean.parseBoolean(text);
     }
 
-    /** A section may name a request in place of its resource. */
+    /**
+     * Replaces {@code request: NAME} in a section by the resource that stands for the answers to
+     * that REST request.
+     */
     private static Object withResource(Object section) {
         if (section instanceof Map<?, ?> given
                 && given.get("request") instanceof String request

@@ -17,11 +17,16 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/** Reads objects of storage systems as their profiles say. */
+/**
+ * Translates one object of a storage system, such as a Longhorn Replica, into {@link StorageFact}s,
+ * which are the same for all systems. It knows no system itself: each {@link StorageProfile} says
+ * which kinds to read and what their fields mean. {@link CopyIndex} later combines the facts about
+ * one volume.
+ */
 public final class StorageReader implements CustomReader {
     private final List<StorageProfile> profiles;
 
-    /** Reads for these profiles. */
+    /** Creates a reader for the kinds that these profiles name. */
     public StorageReader(List<StorageProfile> profiles) {
         this.profiles = List.copyOf(profiles);
     }
@@ -45,7 +50,7 @@ public final class StorageReader implements CustomReader {
         return facts;
     }
 
-    /** What an object says to one profile. */
+    /** Returns the facts that one profile finds in an object. */
     static List<StorageFact> read(
             StorageProfile profile, ObjectId id, Map<?, ?> object, Links links) {
         List<StorageFact> facts = new ArrayList<>();
@@ -104,9 +109,9 @@ public final class StorageReader implements CustomReader {
                                 ProfileCondition.any(quorum.marked(), object)));
     }
 
-    /** Finds what a copy is joined with. */
+    /** Finds the object of another REST answer that a copy is {@linkplain RestJoin joined} with. */
     interface Links {
-        /** For objects that stand alone. */
+        /** Finds nothing. It is for custom resources, which have no joins. */
         Links NONE = (_, _) -> null;
 
         /** The item of a request's answer with this id, null when there is none. */

@@ -6,7 +6,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** How many copies must live for a volume to attach, as profiles write it. */
+/**
+ * How many copies of a volume must be available for it to attach, as a {@link StorageProfile}
+ * writes it. Some storage systems serve from any one copy, and others need a majority. So the same
+ * failure can leave one volume usable and stop another.
+ */
 public record UsableCopies(Amount amount) {
     private static final Pattern NUMBER = Pattern.compile("[1-9][0-9]{0,5}");
     private static final List<Amount.Word> WORDS =
@@ -30,7 +34,10 @@ public record UsableCopies(Amount amount) {
                 "usable must be One, Majority, All or a number of copies, not \"" + text + "\"");
     }
 
-    /** Reads a quorum as DRBD writes it. A word that is not known is taken at its worst. */
+    /**
+     * Reads a quorum as DRBD writes it; empty for an empty text. An unknown word counts as All, the
+     * worst case.
+     */
     static Optional<Amount> stated(String text) {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "" -> Optional.empty();

@@ -9,10 +9,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which value of a PersistentVolume its storage objects name.
+ * The section {@code join} of a {@link StorageProfile}: how to find a PersistentVolume among the
+ * objects of its storage system. Systems refer to a volume by its CSI handle, its name or its
+ * claim, or by a part of one. This rule derives that <i>key</i> from the PersistentVolume.
  *
- * @param pattern a regular expression; by default all of the value is the key
- * @param key what of the match is the key, such as <code>{1}/{2|0}</code>; by default group 1
+ * @param pattern a regular expression that is searched in the value; without it the whole value is
+ *     the key
+ * @param key builds the key from the pattern's groups, such as <code>{1}/{2|0}</code>; by default
+ *     group 1
  */
 public record VolumeJoin(By by, Optional<String> pattern, Optional<ProfileTemplate> key) {
     private static final ProfileTemplate FIRST = ProfileTemplate.of("{1}");

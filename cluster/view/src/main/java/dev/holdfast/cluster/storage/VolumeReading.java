@@ -18,11 +18,15 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the objects of a storage system together say about one volume.
+ * Works out where the copies of one volume are, and which of them can serve, from all objects of
+ * its storage system. No single object tells that: a replica may call itself healthy while its disk
+ * has failed, or while it is cut off from its peers. If the objects are missing or too old, the
+ * result falls back to the volume's node affinity, or is unknown with a reason for the user.
  *
  * @param key what the storage system calls the volume
- * @param found absent if no object of copies names the volume
- * @param said by the objects that stand for the volume
+ * @param found the copies as their own objects describe them; absent if no such object names the
+ *     volume
+ * @param said what the storage system's objects for the volume as a whole say
  * @param disks by node and id, the best state that a copy on a disk can have
  */
 record VolumeReading(
@@ -34,7 +38,9 @@ record VolumeReading(
         Collection<VolumeOf> said,
         Map<String, Map<String, Copy.State>> disks) {
     /**
-     * @param nodeName from the name that the storage system uses for a node to the Node's
+     * Returns the volume's copies with their final states, or why they are not known.
+     *
+     * @param nodeName translates the storage system's name for a node into the name of the Node
      */
     Copies copies(UnaryOperator<String> nodeName) {
         if (trust instanceof Trust.Lost(String cause)) {
@@ -103,7 +109,10 @@ record VolumeReading(
         return profile.copies().orElseThrow();
     }
 
-    /** A quorum that the storage system states beats the profile's assumption. */
+    /**
+     * Returns how many copies the volume needs to attach. A quorum that the storage system states
+     * takes precedence over the profile's assumption.
+     */
     private Amount usable(List<ListedCopy> all, int hostsWithData) {
         boolean hasDiskless = all.stream().anyMatch(one -> one.client() || !one.copy().hasData());
         return all.stream()
@@ -112,7 +121,10 @@ record VolumeReading(
                 .orElse(hasDiskless ? rules().usable().amount() : rules().usable(hostsWithData));
     }
 
-    /** A copy is no better than its disk and its connections. Without data, any copy is current. */
+    /**
+     * Returns a copy with its state corrected by its disk and its connections. If the volume never
+     * held data, any copy is current.
+     */
     private Copy judged(
             ListedCopy one, Optional<PeerLinks> links, boolean unused, int hostsWithData) {
         if (one.onlyIfAlone() && hostsWithData > 1) {
@@ -126,7 +138,10 @@ record VolumeReading(
         return copy.serves() && ofDisk != Copy.State.Current ? copy.as(ofDisk) : copy;
     }
 
-    /** Where no node tells of disks, as in older dumps, they make no copy worse. */
+    /**
+     * Returns the best state that a copy can have on its disk. If no node tells of disks, as in
+     * older dumps, they make no copy worse.
+     */
     private Copy.State diskOf(ListedCopy one) {
         if (rules().disk().isEmpty() || disks.isEmpty()) {
             return Copy.State.Current;
@@ -210,7 +225,10 @@ record VolumeReading(
                 + (RestResources.isOne(resource) ? "" : help);
     }
 
-    /** What is left when a storage system says nothing. */
+    /**
+     * Returns what is known when the storage system says nothing: the node affinity if it names the
+     * places of the copies, and otherwise only the cause.
+     */
     private Copies unheard(String cause) {
         return rules().isNamedBy(volume.affinity())
                 ? new Copies.FromAffinity()

@@ -1,4 +1,9 @@
-/** Where the copies of a volume lie, as the custom resources of storage systems say it. */
+/**
+ * Finds out which nodes have the copies (replicas) of a volume. Kubernetes does not know that, and
+ * each storage system tells it in its own custom resources or REST API. Start at {@code
+ * StorageProfile}, which describes one system, and {@code CopyIndex}, which joins its objects with
+ * PersistentVolumes.
+ */
 @NullMarked
 package dev.holdfast.cluster.storage;
 
