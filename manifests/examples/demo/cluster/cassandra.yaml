@@ -1,4 +1,4 @@
-# A Cassandra of three racks, replication factor 3, on local volumes. The second member of rack r3 is pending.
+# A healthy Cassandra of three racks, replication factor 3, on local volumes.
 apiVersion: v1
 kind: List
 items:
@@ -290,11 +290,14 @@ items:
       resources:
         requests: {holdfast.dev/member: "0"}
         limits: {holdfast.dev/member: "0"}
+    nodeName: c2
     volumes:
     - name: server-data
       persistentVolumeClaim: {claimName: server-data-dc1-r3-sts-1}
   status:
-    phase: Pending
+    phase: Running
+    conditions:
+    - {type: Ready, status: "True"}
 - apiVersion: v1
   kind: PersistentVolumeClaim
   metadata:
@@ -305,4 +308,20 @@ items:
     accessModes: [ReadWriteOnce]
     storageClassName: local
     resources: {requests: {storage: 100Gi}}
-  status: {phase: Pending}
+    volumeName: local-c2
+  status: {phase: Bound}
+- apiVersion: v1
+  kind: PersistentVolume
+  metadata: {name: local-c2}
+  spec:
+    capacity: {storage: 100Gi}
+    accessModes: [ReadWriteOnce]
+    storageClassName: local
+    claimRef: {namespace: cassandra, name: server-data-dc1-r3-sts-1}
+    local: {path: /mnt/disks/d0}
+    nodeAffinity:
+      required:
+        nodeSelectorTerms:
+        - matchExpressions:
+          - {key: kubernetes.io/hostname, operator: In, values: [c2]}
+  status: {phase: Bound}

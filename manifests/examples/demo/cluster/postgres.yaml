@@ -12,7 +12,7 @@ items:
     - name: postgres
       replication: {factor: 3}
       quorum: {read: 2, write: 2}
-      survive: [{lose: {zone: 1}}, {lose: {node: 2}, after: Failover}]
+      survive: [{lose: {zone: 1}}, {lose: {node: 1}}]
       volume: {within: zone}
       dataLocality: {mode: Required}
 - apiVersion: v1

@@ -93,7 +93,7 @@ final class GoldenAnswersTest {
     }
 
     private static String withFiles(String command) {
-        return command.replace("DEMO", "../../manifests/examples/demo/cluster")
+        return command.replace("DEMO", "src/test/resources/two-pending/cluster")
                 .replace("STORE", "../../manifests/examples/store.yaml")
                 .replace("UNKNOWN_COPIES", "src/test/resources/clusters/unknown-copies");
     }

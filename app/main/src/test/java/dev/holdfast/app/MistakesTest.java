@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What newcomers do wrong: the first line of the answer says what, where and what to do. */
 final class MistakesTest {
-    private static final String DEMO = "../../manifests/examples/demo/cluster";
+    private static final String DEMO = "src/test/resources/two-pending/cluster";
     private static final String POLICY =
             """
             apiVersion: holdfast.dev/v1alpha1
@@ -156,7 +156,7 @@ final class MistakesTest {
                         "lint",
                         "--policy",
                         "../../manifests/examples/store.yaml",
-                        "../../manifests/examples/demo/cluster");
+                        "src/test/resources/two-pending/cluster");
 
         assertThat(run.out()).contains("warning: db/store HF7011");
         assertThat(run.exitCode()).isZero();

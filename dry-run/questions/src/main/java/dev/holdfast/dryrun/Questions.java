@@ -171,12 +171,17 @@ public final class Questions {
                 policy::equals, databases(), situation.budgets(), situation.now(), budget());
     }
 
-    /**
-     * What becomes of every database without each zone and each node, and which nodes may be
-     * drained.
-     */
+    /** What becomes of every database without each zone and each node. */
     public Overview overview() {
-        return Overview.of(situation, databases()).only(this::shows);
+        return Overview.of(databases()).only(this::shows);
+    }
+
+    /**
+     * Returns, by node name, whether each node may be drained alone. Where lists are missing, the
+     * answers are unknown.
+     */
+    public Map<String, DrainCheck> drainOfEachNode() {
+        return DrainCheck.ofNodes(situation, databases(), false);
     }
 
     /** On which nodes a pod may run, and why not on the others. */

@@ -31,7 +31,8 @@ import java.util.function.Function;
 /** The page and the answers by GET on a free port, on a cluster from files. */
 public final class ServedPage implements AutoCloseable {
     /** The example cluster. */
-    public static final Path DEMO = Path.of("../../manifests/examples/demo/cluster");
+    public static final Path DEMO =
+            Path.of("../../app/main/src/test/resources/two-pending/cluster");
 
     private final ServerShell shell = new ServerShell();
     private final HttpClient client = HttpClient.newHttpClient();

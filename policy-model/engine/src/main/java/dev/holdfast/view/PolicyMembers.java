@@ -145,4 +145,13 @@ public record PolicyMembers(DataPlacementPolicy policy, List<RoleMembers> roles)
         roles.forEach(role -> role.all().forEach((_, pod) -> members.add(pod)));
         return members;
     }
+
+    /**
+     * Returns how messages name a role: {@code namespace/policy (role)}, or only the policy where
+     * the role's name says nothing.
+     */
+    public String title(String role) {
+        return policy().key()
+                + (roles().size() == 1 && role.equals(Role.DEFAULT_NAME) ? "" : " (" + role + ")");
+    }
 }

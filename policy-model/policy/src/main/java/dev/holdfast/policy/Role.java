@@ -26,7 +26,7 @@ import java.util.Set;
         message = "quorum.acks asks for more units than factor says there are")
 public record Role(
         @Doc("The role's name, unique in the policy.")
-                @Schema.Default("\"members\"")
+                @Schema.Default("\"" + Role.DEFAULT_NAME + "\"")
                 @Schema.Matches("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
                 String name,
         @Doc("Which of the policy's pods have this role; all, without this field.")
@@ -64,6 +64,9 @@ public record Role(
         @Doc(
                         "Deprecated: the old name of `dataLocality`. It counts where `dataLocality` is not set.")
                 Optional<DataLocality> converge) {
+
+    /** The name of a role to which nobody has given one. */
+    public static final String DEFAULT_NAME = "members";
 
     public Role {
         int factor = replication.factor();

@@ -2,9 +2,11 @@ package dev.holdfast.app.command;
 
 import dev.holdfast.dryrun.text.Lines;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A page of docs/codes for a terminal: 80 columns wide, and without the marks of Markdown. */
 final class PlainText {
@@ -16,16 +18,40 @@ final class PlainText {
     static String of(String markdown) {
         Lines lines = new Lines();
         boolean code = false;
+        List<String> header = List.of();
         for (String line : markdown.lines().toList()) {
             if (line.startsWith("```")) {
                 code = !code;
             } else if (code) {
                 lines.command("  " + line);
-            } else {
-                add(lines, LINK.matcher(line).replaceAll(PlainText::link));
+            } else if (!line.startsWith("|")) {
+                header = List.of();
+                add(lines, withoutLinks(line));
+            } else if (header.isEmpty()) {
+                header = cells(line);
+            } else if (!line.startsWith("|-")) {
+                addRow(lines, header, cells(line));
             }
         }
         return lines.text();
+    }
+
+    private static String withoutLinks(String line) {
+        return LINK.matcher(line).replaceAll(PlainText::link);
+    }
+
+    private static List<String> cells(String row) {
+        return Stream.of(withoutLinks(row).substring(1).split("\\|", 0))
+                .map(String::strip)
+                .toList();
+    }
+
+    /** The sentences of a table do not fit side by side, so each row is an item of a list. */
+    private static void addRow(Lines lines, List<String> header, List<String> cells) {
+        lines.add("  - ", cells.getFirst());
+        for (int i = 1; i < cells.size(); i++) {
+            lines.add("      ", header.get(i) + ": " + cells.get(i));
+        }
     }
 
     private static void add(Lines lines, String line) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The command line of a drain. */
 final class DrainCommandTest {
-    private static final String DUMP = "--state ../../manifests/examples/demo/cluster";
+    private static final String DUMP = "--state src/test/resources/two-pending/cluster";
 
     private static Run drain(String arguments) {
         return Run.of(("drain " + arguments.replace("DUMP", DUMP)).split(" ", -1));

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class DumpCommandTest {
     private static final String CLUSTER = "src/test/resources/dump/cluster.yaml";
     private static final String PRESET = "--preset=src/test/resources/dump/preset.yaml";
-    private static final String DEMO = "../../manifests/examples/demo/cluster";
+    private static final String DEMO = "src/test/resources/two-pending/cluster";
 
     @TempDir private Path folder;
 

@@ -192,8 +192,8 @@ final class FieldPoliciesTest {
                                         goal.result()));
             }
         }
-        overview.nodes()
-                .forEach(node -> answers.put("drain " + node.name(), node.drain().verdict()));
+        cluster.drainOfEachNode()
+                .forEach((node, drain) -> answers.put("drain " + node, drain.verdict()));
         return answers;
     }
 }

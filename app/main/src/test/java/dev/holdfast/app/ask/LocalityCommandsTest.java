@@ -122,6 +122,31 @@ final class LocalityCommandsTest {
     }
 
     @Test
+    void longNamesDoNotMakeLongLines() throws IOException {
+        String node = "gke-production-europe-west4-databases-pool-5f7c9b1d-x2kq";
+        dump.add(
+                "{apiVersion: v1, kind: Node, metadata: {name: "
+                        + node
+                        + "}, status: {conditions: [{type: Ready, status: 'True'}]}}");
+        dump.replace("nodeName: a1, volumes", "nodeName: " + node + ", volumes");
+
+        String answer = dump.run("locality", storage).out();
+
+        assertThat(answer).contains("\n  Node: " + node + "\n  Copies: b2, c2\n");
+        assertThat(answer.lines()).allMatch(line -> line.length() <= 80);
+    }
+
+    @Test
+    void aPodOnANodeThatIsNotReadyDoesNotCountAsRunning() throws IOException {
+        dump.add(
+                "{apiVersion: v1, kind: Node, metadata: {name: dead}, status: {conditions: [{type: Ready, status: Unknown}]}}");
+        dump.replace("nodeName: a1, volumes", "nodeName: dead, volumes");
+
+        assertThat(words(dump.run("locality", storage)))
+                .contains("0 of 0 running pods", "not running its node is not Ready");
+    }
+
+    @Test
     void aDumpRecordsTheAnswersAndTheSwitch() throws IOException {
         String recorded = dump.add(NAMESPACE).run("dump", storage).out();
         String state = "--state=" + Files.writeString(folder.resolve("dump.yaml"), recorded);
@@ -207,7 +232,7 @@ final class LocalityCommandsTest {
         assertThat(words(dump.run("locality", "-A", storage)))
                 .contains(
                         "0 of 1 running pod",
-                        "db/db-a1 a1 b2, c2 remote the label, then a restart to b2")
+                        "db/db-a1 a1 b2, c2 remote the label holdfast.dev/locality, then a restart to b2")
                 .containsSubsequence(
                         "kubectl label namespace db holdfast.dev/locality=Preferred",
                         "holdfast move --to-copies -n db");

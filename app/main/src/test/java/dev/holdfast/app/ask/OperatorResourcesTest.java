@@ -184,7 +184,7 @@ final class OperatorResourcesTest {
         Run run =
                 Run.of(
                         "survive",
-                        "../../manifests/examples/demo/cluster",
+                        "src/test/resources/two-pending/cluster",
                         "--preset",
                         preset.toString());
 

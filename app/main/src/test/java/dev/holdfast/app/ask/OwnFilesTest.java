@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a user meets who gives the commands a dump and a file of their own. */
 final class OwnFilesTest {
-    private static final String DEMO = "../../manifests/examples/demo/cluster";
+    private static final String DEMO = "src/test/resources/two-pending/cluster";
 
     @TempDir private Path folder;
 

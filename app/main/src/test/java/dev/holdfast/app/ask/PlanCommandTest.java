@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Where members would run, on the command line. */
 final class PlanCommandTest {
-    private static final String DEMO = "../../manifests/examples/demo/cluster";
+    private static final String DEMO = "src/test/resources/two-pending/cluster";
     private static final Path STORE = Path.of("../../manifests/examples/store.yaml");
 
     @TempDir private Path folder;

@@ -35,7 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** {@code plan -f} with manifests as people have them, in the demo's cluster. */
 final class PlanManifestsTest {
-    private static final String DEMO = "../../manifests/examples/demo/cluster";
+    private static final String DEMO = "src/test/resources/two-pending/cluster";
     private static final String CLAIM =
             "volumes: [{name: d, persistentVolumeClaim: {claimName: pages}}], ";
     private static final String APART =

@@ -20,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** How the questions end, on the example cluster and on what cannot be judged. */
 final class QuestionTest {
-    private static final String DEMO = "../../manifests/examples/demo/cluster";
+    private static final String DEMO = "src/test/resources/two-pending/cluster";
     private static final JsonMapper JSON = new JsonMapper();
 
     private static final String SETTLING =
@@ -285,13 +285,13 @@ final class QuestionTest {
         Run namespaces =
                 ask(
                         "drain-check %s a2",
-                        "../../manifests/examples/demo/cluster/nodes.yaml",
+                        "src/test/resources/two-pending/cluster/nodes.yaml",
                         "--state",
-                        "../../manifests/examples/demo/cluster/postgres.yaml");
+                        "src/test/resources/two-pending/cluster/postgres.yaml");
         Run policies =
                 ask(
                         "drain-check %s a2",
-                        DEMO, "--policy", "../../manifests/examples/demo/cluster/postgres.yaml");
+                        DEMO, "--policy", "src/test/resources/two-pending/cluster/postgres.yaml");
 
         assertThat(namespaces.exitCode()).as(namespaces.out()).isEqualTo(ExitCode.CANNOT_TELL);
         assertThat(namespaces.out()).contains("kube-system");
@@ -303,7 +303,7 @@ final class QuestionTest {
         Run run =
                 ask(
                         "drain-check %s db/pay-1",
-                        DEMO, "--policy", "../../manifests/examples/demo/cluster/cassandra.yaml");
+                        DEMO, "--policy", "src/test/resources/two-pending/cluster/cassandra.yaml");
 
         assertThat(run.exitCode()).isEqualTo(2);
         assertThat(run.out()).contains("HF4004");
@@ -329,7 +329,7 @@ final class QuestionTest {
     @ParameterizedTest
     @ValueSource(strings = {"why", "drain-check"})
     void aPodMayBeNamedAsForKubectl(String command) {
-        String state = "--state=../../manifests/examples/demo/cluster";
+        String state = "--state=src/test/resources/two-pending/cluster";
 
         assertThat(Run.of(command, "pod/pay-1", "-n", "db", state).out())
                 .isNotEmpty()

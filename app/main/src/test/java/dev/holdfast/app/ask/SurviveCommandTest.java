@@ -13,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** What the options of survive add to the answer. */
 final class SurviveCommandTest {
-    private static final String DEMO = "../../manifests/examples/demo/cluster";
+    private static final String DEMO = "src/test/resources/two-pending/cluster";
 
     @Test
     void aNamespaceIsChosenFromADump() {

@@ -97,7 +97,7 @@ final class SurviveGateTest {
 
         assertThat(said(cluster.ask("drain-check", "a1")))
                 .contains(
-                        "whether db/odd (members) keeps working is unknown",
+                        "whether db/odd keeps working is unknown",
                         "the copies of db/wiki-0 are unknown",
                         "Any node may hold one of them",
                         "kubectl annotate --overwrite statefulset/odd -n db holdfast.dev/data=VALUE");

@@ -86,7 +86,7 @@ final class WatchOptionTest {
 
     @Test
     void dumpIsNotWatched() {
-        Run run = Run.of("survive", "--watch", "../../manifests/examples/demo/cluster");
+        Run run = Run.of("survive", "--watch", "src/test/resources/two-pending/cluster");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(run.err()).contains("--watch is for a running cluster");

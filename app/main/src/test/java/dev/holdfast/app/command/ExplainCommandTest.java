@@ -21,7 +21,7 @@ final class ExplainCommandTest {
         assertThat(run.out())
                 .startsWith(reason.code() + ": ")
                 .contains("\nWhat to do:\n")
-                .doesNotContain("**", "```", "](");
+                .doesNotContain("**", "```", "](", "|---", "\n  | ");
         // Examples are printed as they are.
         assertThat(run.out().lines())
                 .allMatch(line -> line.length() <= 80 || line.startsWith("    "));
@@ -33,6 +33,13 @@ final class ExplainCommandTest {
         assertThat(Run.of("explain", name).out())
                 .startsWith(name + "\n")
                 .containsOnlyOnce("\nWhat to do:\n");
+    }
+
+    @Test
+    void aTableBecomesAList() {
+        assertThat(Run.of("explain", "HF4001").out())
+                .contains(
+                        "  - the database has fewer members than `factor`\n      what helps: add members\n");
     }
 
     @Test

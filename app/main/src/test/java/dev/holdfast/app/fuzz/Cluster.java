@@ -11,7 +11,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class Cluster {
     static final JsonMapper JSON = new JsonMapper();
     static final Instant NOW = Instant.parse("2026-12-17T12:00:00Z");
-    static final ClusterView VIEW = read(Path.of("../../manifests/examples/demo/cluster"));
+    static final ClusterView VIEW = read(Path.of("src/test/resources/two-pending/cluster"));
 
     private Cluster() {}
 

@@ -49,6 +49,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -166,6 +167,7 @@ final class OneAnswerTest {
     @Test
     void thePageShowsDrainCheckAndPlanIsNoBolder() {
         forAllClusters((cluster, seen) -> {
+            Map<String, DrainCheck> shown = cluster.questions().drainOfEachNode();
             for (Overview.OfNode node : cluster.questions().overview().nodes()) {
                 DrainCheck check = cluster.questions().drain(node.name());
                 Result plan =
@@ -173,7 +175,7 @@ final class OneAnswerTest {
                                 .verdict()
                                 .result();
 
-                assertSameButForSteps(node.drain(), check);
+                assertSameButForSteps(shown.get(node.name()), check);
                 assertThat(Result.worse(plan, check.verdict())).as(node.name()).isEqualTo(plan);
                 seen.add(check.verdict());
             }

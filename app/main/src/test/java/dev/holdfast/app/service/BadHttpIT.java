@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class BadHttpIT {
-    private static final Path DEMO = Path.of("../../manifests/examples/demo");
+    private static final Path DEMO = Path.of("src/test/resources/two-pending");
     private static final int OVER_THE_LIMIT = 4 * 1024 * 1024 + 1;
     private static final String POD = "\"Pod\":{\"metadata\":{\"name\":\"a\",\"namespace\":\"b\"}}";
 

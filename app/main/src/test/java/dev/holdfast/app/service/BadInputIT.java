@@ -25,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** What the service answers to bad input, through its socket: status, text and metric. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class BadInputIT {
-    private static final Path DEMO = Path.of("../../manifests/examples/demo");
+    private static final Path DEMO = Path.of("src/test/resources/two-pending");
     private static final JsonMapper JSON = new JsonMapper();
 
     private Running running;

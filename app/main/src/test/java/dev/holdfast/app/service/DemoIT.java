@@ -86,7 +86,11 @@ final class DemoIT {
     @Test
     void thePageShowsBothDatabasesWithoutAToken() throws IOException {
         assertThat(running.page("/").body())
-                .contains(">cassandra</a>", ">postgres</a>", "The cluster as of ");
+                .contains(
+                        "<h1>1 of 2 databases does not survive the loss of a zone: pay-3 does not run.</h1>",
+                        ">cassandra/cassandra</a>",
+                        ">db/postgres</a>",
+                        "The cluster as of ");
     }
 
     @Test

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "memory is read from /proc")
 final class LoadIT {
-    private static final Path DEMO = Path.of("../../manifests/examples/demo");
+    private static final Path DEMO = Path.of("src/test/resources/two-pending");
 
     /** Good calls before, so that what compiling them takes is not taken for the attack's. */
     private static final int WARM = 6000;

@@ -29,7 +29,7 @@ import java.util.Optional;
 /** The page on a free port, on a cluster from files. */
 final class ServedPage implements AutoCloseable {
     /** The example cluster. */
-    static final Path DEMO = Path.of("../../manifests/examples/demo/cluster");
+    static final Path DEMO = Path.of("../../app/main/src/test/resources/two-pending/cluster");
 
     private final ServerShell shell = new ServerShell();
     private final HttpClient client = HttpClient.newHttpClient();

@@ -46,7 +46,7 @@ public final class GeneratedPolicies extends Reconciler {
     private final GenerationMeters meters;
     private final LongSupplier nanos;
 
-    private final Map<String, NamespacePolicies> storageByVolume = new HashMap<>();
+    private final Map<String, NamespacePolicies> namespaces = new HashMap<>();
     private final Map<String, Done> done = new HashMap<>();
     private final Map<String, Set<String>> uncovered = new ConcurrentHashMap<>();
 
@@ -110,7 +110,7 @@ public final class GeneratedPolicies extends Reconciler {
 
     @Override
     protected void reset() {
-        List.copyOf(storageByVolume.keySet()).forEach(this::forget);
+        List.copyOf(namespaces.keySet()).forEach(this::forget);
     }
 
     @Override
@@ -157,8 +157,7 @@ public final class GeneratedPolicies extends Reconciler {
     private Result generate(ClusterView view, String namespace, PresetInputs inputs)
             throws IOException {
         NamespacePolicies keeper =
-                storageByVolume.computeIfAbsent(
-                        namespace, _ -> new NamespacePolicies(namespace, tools));
+                namespaces.computeIfAbsent(namespace, _ -> new NamespacePolicies(namespace, tools));
         Generation generation = Generation.of(view, namespace, presets.get(), inputs);
         inputs.finish();
         Result result =
@@ -176,7 +175,7 @@ public final class GeneratedPolicies extends Reconciler {
     }
 
     private void forget(String namespace) {
-        storageByVolume.remove(namespace);
+        namespaces.remove(namespace);
         done.remove(namespace);
         uncovered.remove(namespace);
 

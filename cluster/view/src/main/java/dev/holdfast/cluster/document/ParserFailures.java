@@ -41,7 +41,7 @@ record ParserFailures(String file, Optional<TextStart> start) {
             switch (cause) {
                 case MarkedYamlEngineException marked -> {
                     int at = marked.getProblemMark().map(mark -> mark.getLine() + 1).orElse(line);
-                    return syntax(at, marked.getProblem(), failure);
+                    return syntax(at, plain(marked.getProblem()), failure);
                 }
                 case ReaderException _ -> {
                     return at(
@@ -72,6 +72,13 @@ record ParserFailures(String file, Optional<TextStart> start) {
                 start.flatMap(text -> text.cause(line))
                         .orElse(new TextStart.Cause(line, otherwise)),
                 failure);
+    }
+
+    /** The YAML library reports a wrong indentation in the words of its grammar. */
+    private static String plain(String problem) {
+        return problem.startsWith("expected <block end>")
+                ? "this line does not fit the lines above it; check its indentation and its quotes"
+                : problem;
     }
 
     private UnreadableDocumentException at(TextStart.Cause cause, @Nullable Exception failure) {

@@ -35,6 +35,14 @@ public final class UnreadableDocumentException extends IOException {
     }
 
     UnreadableDocumentException(String file, int line, String message, @Nullable Throwable cause) {
-        super(Printable.escape(file + (line > 0 ? ":" + line : "") + ": " + message), cause);
+        super(Printable.escape(place(file, line) + message), cause);
+    }
+
+    /** A text that was pasted into a form has no name. */
+    private static String place(String file, int line) {
+        if (file.isEmpty()) {
+            return line > 0 ? "line " + line + ": " : "";
+        }
+        return file + (line > 0 ? ":" + line : "") + ": ";
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.presets.discovery;
 
+import dev.holdfast.policy.Role;
 import dev.holdfast.policy.Uncertainty;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.Printable;
@@ -28,7 +29,7 @@ import java.util.Set;
 public final class GeneralRules {
     static final String SINGLE_POD = "Single-pod application";
 
-    static final String ROLE = "members";
+    static final String ROLE = Role.DEFAULT_NAME;
 
     public static final String MAJORITY = "majority";
     public static final String ONE_COPY = DataAnnotations.ONE_COPY;

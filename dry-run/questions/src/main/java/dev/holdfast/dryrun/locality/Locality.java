@@ -37,7 +37,9 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
         /** In the zone of a copy. */
         zone,
         unknown,
-        /** It has no node, or has not started on its node. */
+        /**
+         * It does not run: it has no node, has not started on its node, or that node is not Ready.
+         */
         pending,
         /** A file server is between the pod and the copies. */
         shared,
@@ -54,6 +56,7 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
      *
      * @param volumes its replicated volumes
      * @param faulted whether all copies of one of its volumes have failed
+     * @param nodeIsDown whether its node is not Ready
      * @param way how it could get to its data; present if it is away from it, and was examined
      */
     public record OfPod(
@@ -61,6 +64,7 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
             Place place,
             List<DataVolume> volumes,
             boolean faulted,
+            boolean nodeIsDown,
             Optional<WayHome> way) {
         /**
          * Returns the node with its data that a restart would give it, without any change of
@@ -100,6 +104,7 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
                                 place(view, pod),
                                 volumes,
                                 VolumeRepair.hasFaulted(view, pod),
+                                nodeIsDown(view, pod),
                                 Optional.empty()));
             }
         });
@@ -137,7 +142,12 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
                     WayHome way = WayHome.of(after, one.pod, now);
                     OfPod tried =
                             new OfPod(
-                                    one.pod, one.place, one.volumes, one.faulted, Optional.of(way));
+                                    one.pod,
+                                    one.place,
+                                    one.volumes,
+                                    one.faulted,
+                                    one.nodeIsDown,
+                                    Optional.of(way));
                     if (way instanceof WayHome.Restart restart && restarts.test(one.pod)) {
                         after = after.apply(new Change.PodPut(one.pod.runningOn(restart.node())));
                         taken.add(tried);
@@ -166,8 +176,12 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
         return data.claim() == null || (!data.unbound() && data.volume() == null);
     }
 
+    private static boolean nodeIsDown(ClusterView view, PodState pod) {
+        return pod.node().map(view::node).filter(node -> !node.ready()).isPresent();
+    }
+
     private static Place place(ClusterView view, PodState pod) {
-        if (pod.isPending() || pod.starting()) {
+        if (pod.isPending() || pod.starting() || nodeIsDown(view, pod)) {
             return Place.pending;
         }
         if (DataDistance.isUnknown(view, pod) || pod.node().map(view::node).isEmpty()) {

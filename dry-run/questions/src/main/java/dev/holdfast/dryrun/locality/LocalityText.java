@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -27,17 +28,23 @@ public final class LocalityText {
     /** With more namespaces to label than this, the answer names one Helm value instead. */
     private static final int MOST_COMMANDS = 3;
 
+    private static final List<String> HEADER =
+            List.of("POD", "NODE", "COPIES", "LOCALITY", "WHAT HELPS");
+
     private LocalityText() {}
 
     /** The whole answer. It ends with the next steps. */
     public static Lines of(Locality answer, NamespaceScope coverage) {
         Lines lines = new Lines().add("", summary(answer));
-        if (!answer.pods().isEmpty()) {
+        List<List<String>> rows = answer.pods().stream().map(LocalityText::cells).toList();
+        if (!fitInColumns(rows)) {
+            rows.forEach(row -> addBlock(lines, row));
+        } else if (!rows.isEmpty()) {
             lines.gap()
                     .rows(
-                            List.of("POD", "NODE", "COPIES", "LOCALITY", "WHAT HELPS"),
-                            answer.pods().stream()
-                                    .map(one -> cells(one).stream().map(Lines.Cell::of).toList())
+                            HEADER,
+                            rows.stream()
+                                    .map(row -> row.stream().map(Lines.Cell::of).toList())
                                     .toList());
         }
         coverage.note().ifPresent(note -> lines.gap().add("", note));
@@ -47,6 +54,30 @@ public final class LocalityText {
                     step.commands().forEach(lines::command);
                 });
         return lines;
+    }
+
+    /** The last column may go below its row, but the names in the others are never broken. */
+    private static boolean fitInColumns(List<List<String>> rows) {
+        return IntStream.range(0, HEADER.size() - 1)
+                        .map(column ->
+                                3
+                                        + rows.stream()
+                                                .mapToInt(row -> row.get(column).length())
+                                                .max()
+                                                .orElse(0))
+                        .sum()
+                <= Lines.WIDTH;
+    }
+
+    /** Adds a row whose names are too long for a table. */
+    private static void addBlock(Lines lines, List<String> row) {
+        lines.gap()
+                .add("", row.get(0) + ": " + row.get(3))
+                .add("  ", "Node: " + row.get(1))
+                .add("  ", "Copies: " + row.get(2));
+        if (!row.get(4).isEmpty()) {
+            lines.add("  ", "What helps: " + row.get(4));
+        }
     }
 
     /** Returns the first sentences, which count the pods that run beside their data. */
@@ -123,8 +154,15 @@ public final class LocalityText {
                         .map(LocalityText::copies)
                         .distinct()
                         .collect(Collectors.joining(" + ")),
-                one.place() == Place.zone ? "remote, in zone" : one.place().name(),
+                place(one),
                 help(one));
+    }
+
+    private static String place(OfPod one) {
+        if (one.nodeIsDown()) {
+            return "not running";
+        }
+        return one.place() == Place.zone ? "remote, in zone" : one.place().name();
     }
 
     private static String copies(DataVolume data) {
@@ -148,6 +186,9 @@ public final class LocalityText {
                 if (one.pod().isPending()) {
                     yield "";
                 }
+                if (one.nodeIsDown() && !one.faulted()) {
+                    yield "its node is not Ready; bring it back, or fence it";
+                }
                 yield one.faulted()
                         ? new StorageRemedy.RestoreVolumes(List.of(one.pod().name())).action()
                         : "it has not started on its node; read its events";
@@ -167,7 +208,11 @@ public final class LocalityText {
                     switch (one.way().orElse(null)) {
                         case null -> "not tried; ask about one namespace";
                         case WayHome.Restart(String node, boolean needsLabel) ->
-                                (needsLabel ? "the label, then a restart to " : "a restart, to ")
+                                (needsLabel
+                                                ? "the label "
+                                                        + WellKnown.LOCALITY
+                                                        + ", then a restart to "
+                                                : "a restart, to ")
                                         + node;
                         case WayHome.Stays why -> addCopy(one) + ". No restart: " + why.text();
                         case WayHome.NoBetterNode(var causes, var partner) ->

@@ -1,7 +1,5 @@
 package dev.holdfast.dryrun.overview;
 
-import dev.holdfast.dryrun.drain.DrainCheck;
-import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.survive.SurviveSummary;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.discovery.Databases;
@@ -18,11 +16,12 @@ import java.util.stream.Stream;
 
 /**
  * The data behind the first page of the web interface: what is left of each database after the loss
- * of each zone and each node, and which nodes may be drained.
+ * of each zone and each node. It has no advice and no drain checks, which cost more and are shown
+ * on other pages.
  *
  * @param zones the values of the zone label, sorted
  * @param databases the worst first
- * @param nodes the worst first
+ * @param nodes those whose loss does most harm first
  * @param unknown databases that nothing judges, {@code namespace/name}
  */
 public record Overview(
@@ -120,7 +119,6 @@ public record Overview(
             String name,
             String zone,
             List<Hit> databases,
-            DrainCheck drain,
             Map<DatabaseNeed, DatabaseHealth> needed) {
         public OfNode {
             databases = List.copyOf(databases);
@@ -140,25 +138,16 @@ public record Overview(
         }
 
         int weight() {
-            int hit = databases.isEmpty() ? 0 : databases.getFirst().health().weight();
-            return switch (drain.answer().result()) {
-                case REFUSED -> 20 + hit;
-                case UNKNOWN, NO_POLICY -> 10 + hit;
-                case ALLOWED -> hit;
-            };
+            return databases.isEmpty() ? 0 : databases.getFirst().health().weight();
         }
     }
 
     /** What the loss of a node does to one database. */
     public record Hit(String policy, DatabaseHealth health) {}
 
-    /**
-     * Computes the overview of a whole cluster.
-     *
-     * @param databases the databases of the situation's view
-     */
-    public static Overview of(Situation situation, Databases databases) {
-        return new OverviewSurvey(databases).overview(situation);
+    /** Computes the overview of a whole cluster. */
+    public static Overview of(Databases databases) {
+        return new OverviewSurvey(databases).overview();
     }
 
     /** This answer with only the databases whose keys, {@code namespace/name}, are shown. */
@@ -174,7 +163,6 @@ public record Overview(
                                         node.databases.stream()
                                                 .filter(hit -> shown.test(hit.policy))
                                                 .toList(),
-                                        node.drain,
                                         node.needed))
                         .toList(),
                 unknown.stream().filter(shown).toList());

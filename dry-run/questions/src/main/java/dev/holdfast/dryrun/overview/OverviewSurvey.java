@@ -1,12 +1,10 @@
 package dev.holdfast.dryrun.overview;
 
 import dev.holdfast.dryrun.advice.Advice;
-import dev.holdfast.dryrun.drain.DrainCheck;
 import dev.holdfast.dryrun.overview.Overview.Database;
 import dev.holdfast.dryrun.overview.Overview.Hit;
 import dev.holdfast.dryrun.overview.Overview.Member;
 import dev.holdfast.dryrun.overview.Overview.OfNode;
-import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.why.VolumeCopies;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.presets.discovery.Databases;
@@ -63,7 +61,7 @@ final class OverviewSurvey {
         this.zones = List.copyOf(named);
     }
 
-    Overview overview(Situation situation) {
+    Overview overview() {
         List<PolicyMembers> policies = Advice.policies(view);
         Map<String, List<Hit>> hits = new TreeMap<>();
         Map<String, DatabaseHealth> anyNode = new LinkedHashMap<>();
@@ -91,7 +89,7 @@ final class OverviewSurvey {
                 Comparator.comparingInt(Database::weight)
                         .reversed()
                         .thenComparing(Database::policy));
-        return new Overview(zones, judged, nodes(hits, situation), databases.unjudged());
+        return new Overview(zones, judged, nodes(hits), databases.unjudged());
     }
 
     /**
@@ -211,16 +209,14 @@ final class OverviewSurvey {
         return new Member(pod.name(), node, zoneOf.getOrDefault(node, ""), running);
     }
 
-    private List<OfNode> nodes(Map<String, List<Hit>> hits, Situation situation) {
-        Map<String, DrainCheck> drains = DrainCheck.ofNodes(situation, databases, false);
+    private List<OfNode> nodes(Map<String, List<Hit>> hits) {
         List<OfNode> nodes = new ArrayList<>();
-        drains.forEach((name, drain) ->
+        zoneOf.forEach((name, zone) ->
                 nodes.add(
                         new OfNode(
                                 name,
-                                zoneOf.getOrDefault(name, ""),
+                                zone,
                                 hits.getOrDefault(name, List.of()),
-                                drain,
                                 needed.getOrDefault(name, Map.of()))));
         nodes.sort(
                 Comparator.comparingInt(OfNode::weight)

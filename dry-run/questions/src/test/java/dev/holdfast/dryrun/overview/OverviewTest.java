@@ -20,12 +20,14 @@ import dev.holdfast.view.VolumeState;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class OverviewTest {
     private static final String THREE = "replication: {factor: 3}, survive: [{lose: {zone: 1}}]";
 
     private static Overview overview(SmallCluster cluster) {
-        return Overview.of(Examples.situation(cluster), Databases.without(cluster.view()));
+        return Overview.of(Databases.without(cluster.view()));
     }
 
     private static List<String> words(Database database) {
@@ -50,21 +52,22 @@ final class OverviewTest {
 
     @Test
     void aNodeThatADatabaseNeedsIsNamedFirst() {
-        Overview overview =
-                overview(
-                        withRole(THREE)
-                                .nodes("a1", "a2", "b1")
-                                .owner("db", 3, DB)
-                                .db("db-0@a1", "db-1@b1", "db-2"));
+        SmallCluster cluster =
+                withRole(THREE)
+                        .nodes("a1", "a2", "b1")
+                        .owner("db", 3, DB)
+                        .db("db-0@a1", "db-1@b1", "db-2");
+        Overview overview = overview(cluster);
+        var drains = new Questions(Examples.situation(cluster)).drainOfEachNode();
 
         OfNode first = overview.nodes().getFirst();
         assertThat(first.name()).isEqualTo("a1");
-        assertThat(first.drain().answer().result()).isEqualTo(EvictionResult.REFUSED);
+        assertThat(drains.get("a1").answer().result()).isEqualTo(EvictionResult.REFUSED);
         assertThat(first.databases().getFirst().health().word()).isEqualTo("down");
         OfNode last = overview.nodes().getLast();
         assertThat(last.name()).isEqualTo("a2");
         assertThat(last.databases()).isEmpty();
-        assertThat(last.drain().answer().allowed()).isTrue();
+        assertThat(drains.get("a2").answer().allowed()).isTrue();
         assertThat(overview.databases().getFirst().running()).isEqualTo(2);
     }
 
@@ -97,23 +100,47 @@ final class OverviewTest {
 
     @Test
     void nothingWorksForCertainWhereSomethingCouldNotBeRead() {
-        Overview overview =
+        Questions blind =
                 new Questions(
-                                new Situation(
-                                        withRole(THREE)
-                                                .nodes("a1", "b1", "c1")
-                                                .db("db-0@a1", "db-1@b1", "db-2@c1")
-                                                .view(),
-                                        List.of(),
-                                        PresetResources.NONE,
-                                        Instant.EPOCH,
-                                        true,
-                                        List.of(new Unread("persistentvolumes", true))))
-                        .overview();
+                        new Situation(
+                                withRole(THREE)
+                                        .nodes("a1", "b1", "c1")
+                                        .db("db-0@a1", "db-1@b1", "db-2@c1")
+                                        .view(),
+                                List.of(),
+                                PresetResources.NONE,
+                                Instant.EPOCH,
+                                true,
+                                List.of(new Unread("persistentvolumes", true))));
+        Overview overview = blind.overview();
 
         assertThat(overview.databases().getFirst().now().text())
                 .contains("you may not list persistentvolumes");
         assertThat(words(overview.databases().getFirst())).containsOnly("unknown");
-        assertThat(overview.nodes()).noneMatch(node -> node.drain().answer().allowed());
+        assertThat(blind.drainOfEachNode().values())
+                .hasSize(3)
+                .noneMatch(drain -> drain.answer().allowed());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "3 | db-0@a1 db-1@b1 db-2 | MEMBER_DOWN",
+                "3 | db-0@a1 db-1@a1 db-2@b1 | SAME_NODE",
+                "3 | db-0@a1 db-1@a2 db-2@b1 | SAME_ZONE",
+                "2 | db-0@a1 db-1@b1 | OTHER",
+                "1 | db-0@a1 | ONE_POD"
+            })
+    void aDatabaseAtRiskHasOneCause(int factor, String pods, RiskCause cause) {
+        Overview overview =
+                overview(
+                        withRole(THREE.replace("3", "" + factor))
+                                .nodes("a1", "a2", "b1")
+                                .db(pods.split(" ", -1)));
+
+        Database database = overview.databases().getFirst();
+        assertThat(database.isAtRisk()).isTrue();
+        assertThat(RiskCause.of(database, overview.zones())).isEqualTo(cause);
     }
 }

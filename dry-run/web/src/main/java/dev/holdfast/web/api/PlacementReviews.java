@@ -121,7 +121,7 @@ public final class PlacementReviews {
     Reviewed review(Form form, Caller caller, RunningCluster live) {
         List<Problem> problems = new ArrayList<>();
         List<Map<String, Object>> documents =
-                reader.documents(form.manifest.getBytes(UTF_8), "its text", problems);
+                reader.documents(form.manifest.getBytes(UTF_8), "", problems);
         boolean pastedReview =
                 documents.size() == 1
                         && PlacementReview.KIND.equals(documents.getFirst().get("kind"));

@@ -14,7 +14,7 @@ public interface ReviewReader {
     /**
      * The documents of a body in JSON or YAML, as plain trees.
      *
-     * @param called what the problems call it
+     * @param called what the problems call it; empty if they are to name only the line
      */
     List<Map<String, Object>> documents(byte[] body, String called, List<Problem> problems);
 

@@ -1,19 +1,24 @@
 package dev.holdfast.web.page;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.holdfast.dryrun.drain.DrainCheck;
 import dev.holdfast.dryrun.overview.Overview;
 import dev.holdfast.dryrun.overview.Overview.OfNode;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.reason.Reason;
+import java.util.Comparator;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /**
  * The nodes, what their loss does, and whether they may be drained.
  *
+ * @param drains whether each node may be drained, by its name
  * @param waves the section about nodes that go together
  * @param everyPod whether the pods of all namespaces were read
  */
-record NodesView(Overview overview, Html waves, boolean everyPod) {
+record NodesView(Overview overview, Map<String, DrainCheck> drains, Html waves, boolean everyPod) {
     /** What is unknown comes first. */
     String answer() {
         int all = overview.nodes().size();
@@ -38,7 +43,20 @@ record NodesView(Overview overview, Html waves, boolean everyPod) {
     }
 
     private long count(Predicate<DrainCheck> which) {
-        return overview.nodes().stream().map(OfNode::drain).filter(which).count();
+        return drains.values().stream().filter(which).count();
+    }
+
+    private DrainCheck drain(OfNode node) {
+        return requireNonNull(drains.get(node.name()));
+    }
+
+    /** Nodes that must not be drained come first, then those of which that is unknown. */
+    private int rank(OfNode node) {
+        return switch (drain(node).verdict()) {
+            case FAIL -> 0;
+            case UNKNOWN -> 1;
+            case HOLD -> 2;
+        };
     }
 
     Html content() {
@@ -57,7 +75,10 @@ record NodesView(Overview overview, Html waves, boolean everyPod) {
                 """,
                 answer(),
                 waves,
-                Html.all(overview.nodes().stream().map(this::row)));
+                Html.all(
+                        overview.nodes().stream()
+                                .sorted(Comparator.comparingInt(this::rank))
+                                .map(this::row)));
     }
 
     private Html row(OfNode node) {
@@ -66,8 +87,8 @@ record NodesView(Overview overview, Html waves, boolean everyPod) {
                 NodeView.url(node.name()),
                 node.name(),
                 node.zone().isEmpty() ? "unknown" : node.zone(),
-                Cells.result(node.drain().answer().result()),
-                why(node.drain()),
+                Cells.result(drain(node).answer().result()),
+                why(drain(node)),
                 node.databases().isEmpty()
                         ? new Html("<span class=\"quiet\">no known database there</span>")
                         : Html.all(node.databases().stream().map(hit -> hit(node, hit))));

@@ -1,5 +1,6 @@
 package dev.holdfast.web.page;
 
+import dev.holdfast.dryrun.drain.DrainCheck;
 import dev.holdfast.dryrun.overview.Overview;
 import dev.holdfast.dryrun.survive.Survive;
 import dev.holdfast.web.snapshot.Snapshot;
@@ -27,8 +28,36 @@ final class OverviewCache {
         this.clock = clock;
     }
 
-    /** A snapshot, and what was made of it. */
-    record Known(Snapshot snapshot, Overview overview, Map<String, Survive> details) {
+    /**
+     * A snapshot, with its overview. Advice and drain checks are made when a page first shows them.
+     */
+    static final class Known {
+        private final Snapshot snapshot;
+        private final Overview overview;
+        private final Map<String, Survive> details = new ConcurrentHashMap<>();
+        private @Nullable Map<String, DrainCheck> drains;
+
+        private Known(Snapshot snapshot) {
+            this.snapshot = snapshot;
+            this.overview = snapshot.questions().overview();
+        }
+
+        Snapshot snapshot() {
+            return snapshot;
+        }
+
+        Overview overview() {
+            return overview;
+        }
+
+        /** Whether each node may be drained. Only the page of the nodes asks. */
+        synchronized Map<String, DrainCheck> drains() {
+            if (drains == null) {
+                drains = snapshot.questions().drainOfEachNode();
+            }
+            return drains;
+        }
+
         /** What one database survives, and what to do about the rest. */
         Survive survive(String policy) {
             return details.computeIfAbsent(policy, snapshot.questions()::surviveBy);
@@ -47,11 +76,7 @@ final class OverviewCache {
         if (known == null || now - readAt > fresh.toNanos()) {
             Snapshot snapshot = source.read();
             if (known == null || known.snapshot() != snapshot) {
-                known =
-                        new Known(
-                                snapshot,
-                                snapshot.questions().overview(),
-                                new ConcurrentHashMap<>());
+                known = new Known(snapshot);
             }
             last = known;
             readAt = clock.getAsLong();

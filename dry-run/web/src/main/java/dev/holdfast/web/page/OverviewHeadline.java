@@ -1,6 +1,7 @@
 package dev.holdfast.web.page;
 
 import dev.holdfast.dryrun.locality.Locality;
+import dev.holdfast.dryrun.overview.Overview;
 import dev.holdfast.dryrun.overview.Overview.Database;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.status.DatabaseHealth;
@@ -39,6 +40,9 @@ record OverviewHeadline(
             failing(anyNode, "survive the loss of a node").ifPresent(found::add);
         }
         boolean survives = found.isEmpty();
+        for (int i = 0; i < found.size(); i++) {
+            found.set(i, found.get(i) + (i == 0 ? cause() : "") + ".");
+        }
         List<Locality.Place> places =
                 pods.stream()
                         .map(Locality.OfPod::place)
@@ -92,12 +96,25 @@ record OverviewHeadline(
         return found;
     }
 
+    /** Where one database is at risk and lacks one of its members, the headline names that pod. */
+    private String cause() {
+        List<Database> atRisk = all.stream().filter(Database::isAtRisk).toList();
+        List<Overview.Member> down =
+                atRisk.stream()
+                        .flatMap(one -> one.members().stream())
+                        .filter(member -> !member.running())
+                        .toList();
+        return atRisk.size() == 1 && down.size() == 1
+                ? ": " + down.getFirst().pod() + " does not run"
+                : "";
+    }
+
     private Optional<String> failing(Function<Database, DatabaseHealth> health, String infinitive) {
         List<Database> failing = with(health, Result.FAIL);
         return failing.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "%s %s not %s."
+                        "%s %s not %s"
                                 .formatted(
                                         share(failing),
                                         failing.size() == 1 ? "does" : "do",

@@ -13,11 +13,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The first page: what is wrong, the map, and what each database survives.
+ * The first page: what is wrong and why, the map, and what each database survives.
  *
  * @param namespace only the databases of this one; empty for all
  * @param leftOut what the answer leaves out
@@ -94,11 +95,25 @@ record OverviewView(
                         : Html.of(
                                 "<p class=\"lead\">{}</p>\n",
                                 String.join(" ", answer.subList(1, answer.size()))),
-                map(view),
-                rows().size() > 1 ? FILTER : Html.NONE,
-                databases().isEmpty() ? howToBegin() : grid(),
+                new CausesView(databases(), overview.zones()).html(),
+                mapAndTable(view),
                 notes(),
                 locality.map(LocalityView::table).orElse(Html.NONE));
+    }
+
+    /**
+     * A map that shows only a few of the pods comes after the table. On a phone, the style sheet
+     * puts every map there.
+     */
+    private Html mapAndTable(ClusterView view) {
+        Html table =
+                Html.all(
+                        rows().size() > 1 ? FILTER : Html.NONE,
+                        databases().isEmpty() ? howToBegin() : grid());
+        boolean large = databases().stream().flatMap(Database::pods).count() > PlacementMap.LARGE;
+        return Html.of(
+                "<div class=\"overview\">\n{}</div>\n",
+                large ? Html.all(table, map(view)) : Html.all(map(view), table));
     }
 
     private static Html howToBegin() {
@@ -152,7 +167,7 @@ record OverviewView(
                 .map(one::orNow);
     }
 
-    private static Html row(List<Database> alike) {
+    private Html row(List<Database> alike) {
         return Html.of(
                 "<tr><th scope=\"row\"><details><summary>{} applications of one pod</summary>{}</details></th>{}</tr>\n",
                 alike.size(),
@@ -163,43 +178,56 @@ record OverviewView(
                                                 "<a href=\"{}\">{}</a> ",
                                                 DatabaseName.of(one.policy()).url(),
                                                 one.policy()))),
-                Html.all(
-                        answers(alike.getFirst())
-                                .map(health ->
-                                        Html.of("<td><div>{}</div></td>", Cells.health(health)))));
+                cells(alike.getFirst(), (_, health) -> Html.of("<div>{}</div>", health)));
     }
 
     private Html row(Database database) {
         DatabaseName name = DatabaseName.of(database.policy());
-        String url = name.url();
-        List<Html> cells = new ArrayList<>();
-        for (int i = 0; i < database.zones().size(); i++) {
-            cells.add(
-                    cell(
-                            name.url(SimulatedLoss.ofZone(overview.zones().get(i))),
-                            database.orNow(database.zones().get(i))));
-        }
         return Html.of(
                 """
                 <tr><th scope="row"><a href="{}">{}</a><small>{}</small></th>\
-                {}{}{}</tr>
+                {}</tr>
                 """,
-                url,
-                name.name(),
-                "%s, %d of %d run, evidence: %s, %s"
+                name.url(),
+                database.policy(),
+                "%d of %d run, evidence: %s, %s"
                         .formatted(
-                                name.namespace(),
                                 database.running(),
                                 database.members().size(),
                                 database.evidence(),
                                 database.enforced() ? "enforced" : "not enforced"),
-                cell(url, database.now()),
-                Html.all(cells.stream()),
-                cell(url, database.orNow(database.anyNode())));
+                cells(database, (url, health) -> Html.of("<a href=\"{}\">{}</a>", url, health)));
     }
 
-    private static Html cell(String url, DatabaseHealth health) {
-        return Html.of("<td><a href=\"{}\">{}</a></td>", url, Cells.health(health));
+    /**
+     * Returns the answers of one row. Each cell names its column, for screens too narrow for the
+     * heading.
+     *
+     * @param content takes the address of the details, and the answer
+     */
+    private Html cells(Database database, BiFunction<String, Html, Html> content) {
+        DatabaseName name = DatabaseName.of(database.policy());
+        List<Html> cells = new ArrayList<>();
+        cells.add(cell("now", content.apply(name.url(), Cells.health(database.now()))));
+        for (int i = 0; i < database.zones().size(); i++) {
+            String zone = overview.zones().get(i);
+            cells.add(
+                    cell(
+                            "without zone " + zone,
+                            content.apply(
+                                    name.url(SimulatedLoss.ofZone(zone)),
+                                    Cells.health(database.orNow(database.zones().get(i))))));
+        }
+        cells.add(
+                cell(
+                        "without a node",
+                        content.apply(
+                                name.url(), Cells.health(database.orNow(database.anyNode())))));
+        return Html.all(cells.stream());
+    }
+
+    private static Html cell(String column, Html content) {
+        return Html.of("<td data-column=\"{}\">{}</td>", column, content);
     }
 
     private List<String> unjudged() {

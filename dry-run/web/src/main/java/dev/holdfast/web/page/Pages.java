@@ -185,6 +185,7 @@ public final class Pages {
         NodesView view =
                 new NodesView(
                         known.overview(),
+                        known.drains(),
                         waves,
                         known.snapshot().questions().situation().everyPod());
         return layout.page(Layout.Tab.NODES, view.answer(), view.content(), about(known));

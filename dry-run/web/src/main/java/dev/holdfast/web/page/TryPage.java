@@ -208,7 +208,7 @@ record TryPage(Layout layout, ReviewEndpoint dryRun) {
                                 || problem.path().equals("spec")
                         ? "The manifest cannot be planned: " + problem.message()
                         : problem.toString())
-                + ".";
+                + (problem.message().endsWith("?") ? "" : ".");
     }
 
     private Reply page(Optional<FailureStatus> failure, Html answer, Form form) {

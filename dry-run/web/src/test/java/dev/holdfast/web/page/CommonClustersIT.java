@@ -26,6 +26,7 @@ final class CommonClustersIT {
     private static final Path PICTURES = Path.of("target/page");
     private static final Path RECORDED =
             Path.of("../../app/main/src/test/resources/field/longhorn");
+    private static final Path DEMO = Path.of("../../manifests/examples/demo/cluster");
     private static final String ETCD =
             "app.kubernetes.io/name: etcd, app.kubernetes.io/instance: kv";
 
@@ -141,7 +142,7 @@ final class CommonClustersIT {
             assertThat(texts(".wide [data-pod='m/dead-0'] .mark")).containsExactly("not Ready");
             assertThat(texts(".wide .remote")).hasSize(1);
             assertThat(texts(".grid tbody tr"))
-                    .filteredOn(row -> row.startsWith("dead"))
+                    .filteredOn(row -> row.startsWith("m/dead"))
                     .singleElement()
                     .asString()
                     .doesNotContain("fails over");
@@ -174,11 +175,50 @@ final class CommonClustersIT {
         try (ServedPage _ = open(cluster.writeTo(folder), "large")) {
             assertThat(texts("h1"))
                     .containsExactly("1 of 150 databases does not survive the loss of a zone.");
+            assertThat(texts(".lead + .causes li"))
+                    .containsExactly(
+                            "1 workload has too many members in one zone: team-77/etcd-kv");
+            assertThat(texts(".overview > .scroll:has(+ .map) tbody th a").getFirst())
+                    .isEqualTo("team-77/etcd-kv");
             assertThat(texts(".wide .pod-risk")).hasSize(3);
             assertThat(texts(".wide .column > .remark"))
                     .anyMatch(text -> text.endsWith("pods away from the data"));
             assertThat(browser.eval("document.documentElement.scrollHeight").asInt())
                     .isLessThan(3500);
+        }
+    }
+
+    @Test
+    void theDemoHasOneHealthyDatabaseAndNamesTheCauseForTheOther() throws Exception {
+        try (ServedPage _ = open(DEMO, "demo")) {
+            assertThat(texts("h1"))
+                    .containsExactly(
+                            "1 of 2 databases does not survive the loss of a zone: pay-3 does not run.");
+            assertThat(texts(".causes li"))
+                    .containsExactly("1 workload has a member that does not run: db/postgres");
+            assertThat(texts(".wide .pod-risk .label")).containsExactly("pay-1", "pay-2");
+            assertThat(texts(".grid tbody tr:last-child td"))
+                    .hasSize(5)
+                    .allMatch(cell -> cell.endsWith("works"));
+        }
+    }
+
+    @Test
+    void onAPhoneTheWholeTableComesBeforeTheMap() throws Exception {
+        browser.look(390, false);
+        try (ServedPage _ = open(DEMO, "demo-phone")) {
+            assertThat(
+                            browser.eval(
+                                            "document.querySelector('.grid').getBoundingClientRect().bottom < document.querySelector('.map').getBoundingClientRect().top")
+                                    .asBoolean())
+                    .isTrue();
+            assertThat(
+                            browser.eval(
+                                            "[...document.querySelectorAll('.grid td')].every(cell => cell.getBoundingClientRect().right <= innerWidth)")
+                                    .asBoolean())
+                    .isTrue();
+        } finally {
+            browser.look(1280, false);
         }
     }
 

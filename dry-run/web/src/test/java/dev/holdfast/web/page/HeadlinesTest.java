@@ -101,10 +101,10 @@ final class HeadlinesTest {
                 new Overview(
                         List.of("a"),
                         List.of(),
-                        List.of(new Overview.OfNode("a1", "a", List.of(), drain, Map.of())),
+                        List.of(new Overview.OfNode("a1", "a", List.of(), Map.of())),
                         List.of());
 
-        assertThat(new NodesView(one, Html.NONE, true).content().markup())
+        assertThat(new NodesView(one, Map.of("a1", drain), Html.NONE, true).content().markup())
                 .contains("0 of 1 nodes are safe to drain", "But db/own is down for a while.");
     }
 }

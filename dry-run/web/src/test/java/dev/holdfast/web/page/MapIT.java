@@ -73,7 +73,6 @@ final class MapIT {
     @Test
     void theOverviewShowsPodsAndCopiesWhereTheJsonHasThem() throws Exception {
         browser.open(page.url("/"));
-        browser.pictureOfWindow(PICTURES.resolve("map.png"));
 
         JsonNode pods = json("/locality", "").path("pods");
         assertThat(pods).hasSize(4);
@@ -151,7 +150,7 @@ final class MapIT {
         assertThat(each("[role=alert]", "it.textContent"))
                 .singleElement()
                 .asString()
-                .contains(":2: expected");
+                .contains("line 2: expected");
         assertThat(each("textarea, select, input", "it.value"))
                 .containsExactly("\na: [" + HOSTILE, "", "drain", "a1");
         assertThat(each("#x", "it.id")).isEmpty();
@@ -269,5 +268,14 @@ final class MapIT {
         submit("", "lose", "c");
 
         assertThat(nodesOf(".node.gone")).containsExactly("c1", "c2", "c3");
+    }
+
+    @Test
+    void theFormNamesTheLineOfAWrongIndentation() throws Exception {
+        submit("apiVersion: v1\nkind: Pod\nmetadata:\n    name: a\n  namespace: b\n", "drain", "");
+
+        assertThat(browser.eval("document.querySelector('.error').textContent").asString())
+                .isEqualTo(
+                        "The manifest cannot be planned: line 5: this line does not fit the lines above it; check its indentation and its quotes.");
     }
 }

@@ -99,7 +99,7 @@ final class PageIT {
             browser.picture(PICTURES.resolve("databases-light.png"));
 
             assertThat(text("h1")).isEqualTo("2 of 7 databases do not survive the loss of a zone.");
-            assertThat(text(".grid tbody tr")).startsWith("etcd-config").contains("down");
+            assertThat(text(".grid tbody tr")).startsWith("config/etcd-config").contains("down");
             assertThat(browser.eval("document.querySelectorAll('.grid .bad').length").asInt())
                     .isEqualTo(4);
 
@@ -130,7 +130,7 @@ final class PageIT {
             assertThat(rows()).isEqualTo(200);
             assertThat(text("h1"))
                     .isEqualTo("1 of 200 databases does not survive the loss of a zone.");
-            assertThat(text(".grid tbody tr")).contains("team-77,");
+            assertThat(text(".grid tbody tr")).startsWith("team-77/etcd-store");
 
             browser.eval("document.querySelector('.grid .bad').closest('a').focus()");
             browser.press("Enter", ENTER);

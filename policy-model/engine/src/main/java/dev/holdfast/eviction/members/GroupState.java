@@ -319,7 +319,7 @@ record GroupState(
             return context.policy().policy().key() + " (" + group + ")";
         }
         String role = context.role().name() + (group.isEmpty() ? "" : ", group " + group);
-        return context.policy().policy().key() + " (" + role + ")";
+        return context.policy().title(role);
     }
 
     /** Whether a member is up, and has been Ready for at least {@code disruption.settle}. */

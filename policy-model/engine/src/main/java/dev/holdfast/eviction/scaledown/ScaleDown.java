@@ -329,7 +329,7 @@ public final class ScaleDown {
             RoleReport before,
             RoleReport after,
             EvictionFindings findings) {
-        String name = policy.policy().key() + " (" + before.name() + ")";
+        String name = policy.title(before.name());
         if (after.exposure().below() > before.exposure().below()) {
             findings.refused(
                     ReasonCode.SCALE_DOWN,

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MonitoringKT {
     private static final Path ALERTS = Path.of(Manifests.CHART, "files/alerts.yaml");
     private static final Path DASHBOARD = Path.of(Manifests.CHART, "files/dashboard.json");
-    private static final Path DEMO = Path.of("../../manifests/examples/demo");
+    private static final Path DEMO = Path.of("../../app/main/src/test/resources/two-pending");
     private static final Pattern METRIC = Pattern.compile("\\bholdfast_[a-z_]+");
 
     /**

@@ -81,6 +81,18 @@ final class LauncherIT {
     }
 
     @Test
+    void theHelpDoesNotWaitForCaches() throws IOException, InterruptedException {
+        borrowTheBuild();
+        Files.delete(clone.resolve("app/main/target/dump.aot"));
+
+        Run run = run(clone.resolve("holdfast"), "plan", "--help");
+
+        assertThat(run.out()).contains("--replicas");
+        assertThat(run.err()).isEmpty();
+        assertThat(clone.resolve("app/main/target/dump.aot")).doesNotExist();
+    }
+
+    @Test
     void aFailureOfTheScriptGivesNoAnswer() throws IOException {
         Files.createDirectories(clone.resolve("target/build.lock"));
 
