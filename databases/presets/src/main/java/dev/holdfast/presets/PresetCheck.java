@@ -49,6 +49,11 @@ public final class PresetCheck {
         new PresetCheck(preset).all();
     }
 
+    /**
+     * Checks each section of the preset. Decoders and parsers are called only because they throw at
+     * a mistake. Values become known names in their order, so that a value can use only earlier
+     * ones.
+     */
     private void all() {
         require(
                 preset.roles().isEmpty() == preset.keepsData().isPresent(),
@@ -62,13 +67,13 @@ public final class PresetCheck {
         preset.values().forEach(this::value);
         preset.pools().forEach(this::pool);
         preset.match().flatMap(Preset.Match::image).ifPresent(Recognition::imagePattern);
-        known(preset.match().flatMap(Preset.Match::when).stream());
-        known(preset.match().flatMap(Preset.Match::apart).stream());
-        known(preset.unneeded().stream());
-        known(preset.joins().stream());
+        requireKnownNames(preset.match().flatMap(Preset.Match::when).stream());
+        requireKnownNames(preset.match().flatMap(Preset.Match::apart).stream());
+        requireKnownNames(preset.unneeded().stream());
+        requireKnownNames(preset.joins().stream());
         preset.promotion()
                 .ifPresent(how -> {
-                    known(
+                    requireKnownNames(
                             Stream.of(how.when(), Optional.of(how.primary()), how.failsafe())
                                     .flatMap(Optional::stream));
                     how.operator().ifPresent(Recognition::imagePattern);
@@ -77,16 +82,20 @@ public final class PresetCheck {
                 .ifPresent(budgets ->
                         budgets.lifts()
                                 .forEach(lift ->
-                                        known(
+                                        requireKnownNames(
                                                 Stream.concat(
                                                         lift.when().stream(),
                                                         lift.members().stream()))));
-        known(preset.down().stream().map(Preset.Down::when));
-        preset.out().ifPresent(out -> known(Stream.of(out.when(), out.at())));
+        requireKnownNames(preset.down().stream().map(Preset.Down::when));
+        preset.out().ifPresent(out -> requireKnownNames(Stream.of(out.when(), out.at())));
         preset.doubts()
-                .forEach(it -> known(Stream.concat(Stream.of(it.when()), it.members().stream())));
-        preset.promotion().ifPresent(it -> known(it.isolationCheck().stream()));
-        preset.needs().forEach(it -> known(Stream.concat(it.when().stream(), it.at().stream())));
+                .forEach(it ->
+                        requireKnownNames(
+                                Stream.concat(Stream.of(it.when()), it.members().stream())));
+        preset.promotion().ifPresent(it -> requireKnownNames(it.isolationCheck().stream()));
+        preset.needs()
+                .forEach(it ->
+                        requireKnownNames(Stream.concat(it.when().stream(), it.at().stream())));
         List<String> earlier = new ArrayList<>();
         for (PresetRole role : preset.roles()) {
             require(
@@ -110,8 +119,8 @@ public final class PresetCheck {
 
     private void report(ReportSection report) {
         report.values().forEach(this::value);
-        known(report.expressions());
-        report.texts().forEach(text -> known(TextTemplate.expressions(text).stream()));
+        requireKnownNames(report.expressions());
+        report.texts().forEach(text -> requireKnownNames(TextTemplate.expressions(text).stream()));
         require(
                 report.tls().stream()
                         .allMatch(it -> it.certificate().isEmpty() == it.key().isEmpty()),
@@ -131,18 +140,20 @@ public final class PresetCheck {
     }
 
     private void role(PresetRole role) {
-        role.forEach().ifPresent(this::named);
+        role.forEach().ifPresent(this::requireResource);
         role.parts().forEach(ValuePath::of);
-        role.only().ifPresent(only -> known(Stream.of(only.when(), only.per(), only.least())));
+        role.only()
+                .ifPresent(only ->
+                        requireKnownNames(Stream.of(only.when(), only.per(), only.least())));
         require(
                 role.forEach().isPresent() || (role.parts().isEmpty() && role.only().isEmpty()),
                 "parts and only need forEach");
-        known(
+        requireKnownNames(
                 Stream.concat(
                         role.members().stream(), role.when().flatMap(Preset.When::holds).stream()));
         Set<String> ofVolumes = new HashSet<>(names);
         ofVolumes.addAll(InClusterStorage.NAMES);
-        role.serves().ifPresent(serves -> known(serves, ofVolumes));
+        role.serves().ifPresent(serves -> requireKnownNames(serves, ofVolumes));
         makesPolicy(role.role());
         for (RoleReading reading : role.read()) {
             makesPolicy(PolicyTree.merged(role.role(), reading.otherwise()));
@@ -188,14 +199,16 @@ public final class PresetCheck {
         if (fields instanceof Map<?, ?> map) {
             map.values().forEach(this::knownInNumbers);
         } else if (fields instanceof String text) {
-            known(TextTemplate.expressions(text).stream());
+            requireKnownNames(TextTemplate.expressions(text).stream());
         }
     }
 
     private void source(SettingSource source) {
         source.path()
                 .ifPresent(path -> ValuePath.of(TextTemplate.text(path, _ -> Optional.of("x"))));
-        source.resource().filter(name -> !name.equals(SettingSource.ITEM)).ifPresent(this::named);
+        source.resource()
+                .filter(name -> !name.equals(SettingSource.ITEM))
+                .ifPresent(this::requireResource);
         require(
                 source.path().isEmpty()
                         || source.resource().isPresent()
@@ -214,20 +227,20 @@ public final class PresetCheck {
                         || Stream.of(source.find(), source.take(), source.unset())
                                 .allMatch(Optional::isEmpty),
                 "find, take and unset need a place to read");
-        known(Stream.concat(source.when().stream(), source.value().stream()));
+        requireKnownNames(Stream.concat(source.when().stream(), source.value().stream()));
         Stream.concat(source.path().stream(), source.of().values().stream())
-                .forEach(text -> known(TextTemplate.expressions(text).stream()));
+                .forEach(text -> requireKnownNames(TextTemplate.expressions(text).stream()));
     }
 
-    private void named(String name) {
+    private void requireResource(String name) {
         require(preset.resources().containsKey(name), "resources has no " + name);
     }
 
-    private void known(Stream<Expression> expressions) {
-        expressions.forEach(expression -> known(expression, names));
+    private void requireKnownNames(Stream<Expression> expressions) {
+        expressions.forEach(expression -> requireKnownNames(expression, names));
     }
 
-    private static void known(Expression expression, Set<String> names) {
+    private static void requireKnownNames(Expression expression, Set<String> names) {
         for (String name : expression.names()) {
             require(
                     names.contains(name),

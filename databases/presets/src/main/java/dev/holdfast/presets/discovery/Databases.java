@@ -203,6 +203,8 @@ public record Databases(
             evidence = evidence.and(Evidence.ASSUMED);
         }
         for (DatabaseNeed need : needs(policy)) {
+            // It is an assumption that a guessed database is the one in use, or that a database
+            // which was not found works.
             if (!need.sure() || lacksNeeded(need.policy())) {
                 evidence = evidence.and(Evidence.ASSUMED);
             }
@@ -306,6 +308,7 @@ public record Databases(
         if (reported.isReported(policy, role)) {
             return Evidence.REPORTED;
         }
+        // That leftover claims belong to removed members is itself an assumption.
         if (!formerClaims(policy).isEmpty()) {
             return Evidence.ASSUMED.and(
                     Optional.ofNullable(known.get(policy))
@@ -323,6 +326,7 @@ public record Databases(
                 .orElse(List.of());
     }
 
+    /** Returns the leader's notes on a stored generated policy; empty for other policies. */
     private Optional<GeneratedState> kept(String policy) {
         return view.policy(policy).flatMap(members -> members.policy().kept());
     }

@@ -101,6 +101,11 @@ final class Discovery {
         this.judged = new JudgedView(EmptyStatefulSets.filled(written));
     }
 
+    /**
+     * Runs the discovery. It decides which pods keep data, gives them policies, and adds what
+     * reports and presets say about health and needed databases. Last, it marks the roles with too
+     * weak evidence as uncertain, and removes the stand-ins for missing pods.
+     */
     Databases with(List<Preset> presets) {
         // Presets recognise a database by its pods, so stopped databases get stand-ins.
         StoppedPods.of(judged.view(), presets, resources)
@@ -140,6 +145,7 @@ final class Discovery {
                         .toList();
         // This must come before requireEvidence, whose doubts would hide which roles are reported.
         ReportedRoles reported = new ReportedRoles(judged.with(removalOfStandIns));
+        // Fresh reports replace what the generated policies assume.
         known.replaceAll(reported::told);
         addFacts(databases);
         Set<String> askable =
@@ -152,6 +158,10 @@ final class Discovery {
         return databases(databases, askable, reported);
     }
 
+    /**
+     * Adds the facts of each namespace that has a policy, a recognised database or a virtual
+     * machine.
+     */
     private void addFacts(List<RecognisedDatabase> databases) {
         ClusterView view = judged.view();
         Map<String, List<RecognisedDatabase>> byNamespace = new HashMap<>();
@@ -220,6 +230,7 @@ final class Discovery {
 
     private Databases databases(
             List<RecognisedDatabase> recognised, Set<String> askable, ReportedRoles reported) {
+        // A workload stays unknown unless fresh reports cover each of its policies.
         List<String> names =
                 unknown.entrySet().stream()
                         .filter(each ->
@@ -316,25 +327,28 @@ final class Discovery {
             return;
         }
         // Whoever wrote a policy or an annotation for some of them has decided about the rest.
-        boolean open =
+        boolean needsPolicy =
                 judging.generates()
                         && database.pods().stream()
                                 .allMatch(pod -> hasNoPolicy(pod) && !annotations.has(pod));
+        // Noted in advance, for any pod that ends up with the general rules.
         unfit(
                 database,
-                open
+                needsPolicy
                         ? "has no role for it"
                         : "is not used for pods that have a policy or the annotation holdfast.dev/data");
         try {
-            if (!open && hasRoleOfOne(database)) {
+            if (!needsPolicy && hasRoleOfOne(database)) {
+                // A separate JudgedView, because PresetPolicy adds labels and stand-ins to it.
                 growth.addUnreplicated(
                         new PresetPolicy(new JudgedView(judged.view()), resources, database));
             }
-            if (!open && preset.roles().stream().allMatch(role -> role.serves().isEmpty())) {
+            // Only a storage system has roles that serve volumes.
+            if (!needsPolicy && preset.roles().stream().allMatch(role -> role.serves().isEmpty())) {
                 return;
             }
             PresetPolicy made = new PresetPolicy(judged, resources, database);
-            if (!open) {
+            if (!needsPolicy) {
                 foreignStorage.put(database, made.storageByVolume());
                 return;
             }
@@ -388,6 +402,10 @@ final class Discovery {
         return policy.key();
     }
 
+    /**
+     * Gives a workload a policy by the general rules, if policies are generated. The workload is
+     * recorded as unknown unless its annotation decided the policy.
+     */
     private void byGeneralRules(Workload workload, DataAnnotations annotations, boolean hasKin) {
         List<String> policy = new ArrayList<>();
         if (judging.generates()) {

@@ -97,7 +97,7 @@ public final class GeneralRules {
                 ? known(
                         SINGLE_POD,
                         Origin.GENERAL,
-                        role(true, true),
+                        role(/* oneIsEnough= */ true, /* mayRestart= */ true),
                         "It is down until its pod starts on a node that has its data.")
                 : unknown(Uncertainty.OF_QUORUM.as(), Uncertainty.OF_QUORUM.because());
     }
@@ -109,7 +109,7 @@ public final class GeneralRules {
     }
 
     private Known annotated(boolean majority, boolean hasKin) {
-        Map<String, Object> role = role(!majority, false);
+        Map<String, Object> role = role(/* oneIsEnough= */ !majority, /* mayRestart= */ false);
         if (hasKin) {
             // If each part survives, so does the whole, whether they are shards or racks.
             role.put(
@@ -137,7 +137,8 @@ public final class GeneralRules {
      * elsewhere. Where a report shows replicas, the goals must hold without such a restart.
      */
     private Known unknown(Uncertainty.As as, String because) {
-        Map<String, Object> role = role(true, !hasReportedReplicas());
+        Map<String, Object> role =
+                role(/* oneIsEnough= */ true, /* mayRestart= */ !hasReportedReplicas());
         role.put("uncertain", fields("as", as.name(), "because", because));
         return known(
                 "Unknown workload",

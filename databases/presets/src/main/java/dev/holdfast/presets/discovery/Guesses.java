@@ -68,6 +68,7 @@ public final class Guesses {
      */
     public static List<Role> withoutDisk(
             DataPlacementPolicy policy, List<PodState> members, WantedPods wanted) {
+        // The policy is put into an empty view only to match pods with its roles.
         PolicyMembers roles =
                 ClusterView.EMPTY
                         .apply(new Change.PolicyPut(policy))

@@ -61,6 +61,7 @@ public record NamespaceFacts(DatabaseFacts facts, OfferedDatabases offer, Set<St
                         .flatMap(List::stream)
                         .map(DatabaseNeed::policy)
                         .collect(Collectors.toSet());
+        // A generated policy is passed on only if a database here needs it, or one elsewhere may.
         Map<String, AssumedPolicy> assumed =
                 databases.known().keySet().stream()
                         .filter(key -> offered || needed.contains(key))
@@ -78,7 +79,7 @@ public record NamespaceFacts(DatabaseFacts facts, OfferedDatabases offer, Set<St
                                 needs.promotions(),
                                 needs.pods()),
                         found.unread(),
-                        Set.of(),
+                        /* pending= */ Set.of(),
                         found.accepted(),
                         found.migrating()),
                 offered ? discovery.offer(namespace) : OfferedDatabases.NOTHING,

@@ -48,6 +48,11 @@ public final class OperatorDelay {
                                 : Optional.empty());
     }
 
+    /**
+     * Returns the warning if one failure takes every primary and every Ready pod of the operator.
+     *
+     * @param failure names the failure that takes a node, such as "zone a"; empty if none does
+     */
     private static Optional<String> of(
             ClusterView view, String policy, Function<NodeState, Optional<String>> failure) {
         @Nullable ApiPromotion how = view.factsOf(policy).needs().promotions().get(policy);
@@ -67,6 +72,7 @@ public final class OperatorDelay {
                         .map(pod -> pod.node().map(view::node).flatMap(failure))
                         .distinct()
                         .toList();
+        // A single member has no standby to promote. With several places, some pod survives.
         return operator.isEmpty() || members.size() < 2 || places.size() > 1
                 ? Optional.empty()
                 : places.getFirst()

@@ -27,6 +27,8 @@ final class OtherSizes {
      */
     static Optional<Map<Integer, Quorum>> quorums(
             Map<String, Object> role, int size, IntFunction<Map<String, Object>> atSize) {
+        // Only a quorum that is a number can be wrong at another size. With Any or erasure coding,
+        // the factor is not the number of members.
         if (!(role.get("quorum") instanceof Map<?, ?> now)
                 || now.values().stream().noneMatch(Number.class::isInstance)
                 || (role.get("replication") instanceof Map<?, ?> replication

@@ -99,6 +99,7 @@ final class PresetPolicy {
                         ? new Workload(database.pods()).missing(judged.view())
                         : List.of();
         database.preset().values().stream().filter(Preset.Value::mark).forEach(this::mark);
+        // Roles of one name are alternatives: the first that applies is taken.
         Set<List<Object>> taken = new HashSet<>();
         for (PresetRole role : database.preset().roles()) {
             for (DatabaseSettings its : subjects(role)) {
@@ -216,13 +217,14 @@ final class PresetPolicy {
      * that is so.
      */
     private boolean add(PresetRole given, DatabaseSettings names) {
-        Optional<Map<String, Object>> chosen = chosen(given, names);
+        Optional<Map<String, Object>> chosen = membersSelector(given, names);
         if (chosen.isEmpty()) {
             return false;
         }
         Map<String, Object> role =
                 PolicyTree.merged(TextTemplate.tree(given.role(), names), chosen.get());
         Group group = group(role);
+        // Recorded even if the role does not apply, because a later role's sizeOf may name it.
         sizes.merge(given.name(), Math.max(1, group.size), Math::max);
         if (group.size == 0 || !given.when().map(when -> fits(when, group, names)).orElse(true)) {
             return false;
@@ -245,6 +247,7 @@ final class PresetPolicy {
                         size,
                         other -> RoleReader.read(given, sized(names, counted.pods, other)).role())
                 .ifPresent(byFactor -> quorums.put(name, byFactor));
+        // A role that would still have one copy with more members gains nothing from growing.
         if (hasOneCopy(rules)
                 && hasOneCopy(
                         RoleReader.read(given, sized(names, counted.pods, size + 2)).role())) {
@@ -294,7 +297,7 @@ final class PresetPolicy {
     }
 
     /** The selector that {@code members} gives the role; empty when it chooses no pod. */
-    private Optional<Map<String, Object>> chosen(PresetRole role, DatabaseSettings names) {
+    private Optional<Map<String, Object>> membersSelector(PresetRole role, DatabaseSettings names) {
         if (role.members().isEmpty()) {
             return Optional.of(Map.of());
         }
@@ -350,7 +353,8 @@ final class PresetPolicy {
         RoleMembers its = probe.policy().roles().getFirst();
         Map<String, Integer> counts = new HashMap<>();
         its.groups().forEach(name -> counts.put(name, its.membersOf(name).size()));
-        Collection<PodState> absent = ExpectedMembers.of(probe.view(), probe.policy(), 0);
+        Collection<PodState> absent =
+                ExpectedMembers.of(probe.view(), probe.policy(), /* role= */ 0);
         absent.forEach(
                 pod -> its.groupsOf(pod).forEach(name -> counts.merge(name, 1, Integer::sum)));
         return new Group(

@@ -123,7 +123,7 @@ final class RoleReader {
         List<String> missed = new ArrayList<>();
         for (SettingSource source : reading.from()) {
             Trace trace = roleTrace.part();
-            Optional<Object> value = settings.tracing(trace).read(source, true);
+            Optional<Object> value = settings.tracing(trace).read(source, /* forRole= */ true);
             missed.addAll(trace.gaps());
             if (value.isPresent()) {
                 DatabaseSettings names = settings.with("value", value.get()).tracing(trace);

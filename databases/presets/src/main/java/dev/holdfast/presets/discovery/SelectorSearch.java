@@ -107,8 +107,13 @@ public final class SelectorSearch {
         return Optional.of(narrowed);
     }
 
+    /**
+     * Finds a requirement that the wanted pods meet and the labels {@code other} do not: {@code In}
+     * on a label that all wanted pods have, or else {@code NotIn} on a value that none of them has.
+     */
     private Optional<Map<String, Object>> against(
             Map<String, String> other, Collection<PodState> all) {
+        // "/" stands for a missing label, because no label can have that value.
         Stream<Map<String, Object>> in =
                 inside.getFirst().keySet().stream()
                         .filter(key -> inside.stream().allMatch(labels -> labels.containsKey(key)))

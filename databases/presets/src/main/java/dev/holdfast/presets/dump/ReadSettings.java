@@ -60,7 +60,7 @@ public final class ReadSettings {
      */
     public record Place(List<ValuePath> way, Optional<SettingSource> source, boolean whole) {
         static Place allOf(ValuePath path) {
-            return new Place(List.of(path), Optional.empty(), true);
+            return new Place(List.of(path), Optional.empty(), /* whole= */ true);
         }
     }
 
@@ -77,6 +77,8 @@ public final class ReadSettings {
                 };
         List<PodState> all = view.allPods();
         all.removeIf(pod -> !PolicyMembers.counts(pod));
+        // Stopped databases count too. Each StatefulSet is represented by its first pod, whose
+        // settings are noted for the template.
         StoppedPods.of(view, presets, this.resources).stream()
                 .filter(pod -> pod.ordinal().isEmpty())
                 .forEach(all::add);
@@ -108,6 +110,7 @@ public final class ReadSettings {
                                                     Place.allOf(WantedPods.REPLICAS))));
         }
         if (view.hasPods("kube-system")) {
+            // Only the ConfigMap's existence counts, so it is registered without any place.
             AutoscalerStatus.in(resources).ifPresent(this::places);
         }
         List<RecognisedDatabase> refused = new ArrayList<>();
@@ -157,6 +160,7 @@ public final class ReadSettings {
         return List.copyOf(unlisted);
     }
 
+    /** Registers an object as read, and returns its places for the caller to add to. */
     private Set<Place> places(Map<?, ?> object) {
         return ofObjects.computeIfAbsent(object, _ -> new HashSet<>());
     }
@@ -164,7 +168,10 @@ public final class ReadSettings {
     private void note(Pool pool, String namespace) {
         for (Map<?, ?> object :
                 resources.in(pool.resource().type(), namespace).orElse(Map.of()).values()) {
-            pool.ways().forEach(way -> places(object).add(new Place(way, Optional.empty(), true)));
+            pool.ways()
+                    .forEach(way ->
+                            places(object)
+                                    .add(new Place(way, Optional.empty(), /* whole= */ true)));
         }
     }
 
@@ -172,6 +179,10 @@ public final class ReadSettings {
         return preset.values().stream().flatMap(value -> value.from().stream());
     }
 
+    /**
+     * Notes where these sources read for a database: in pods, in the items of {@code forEach}, or
+     * in the operator's resources.
+     */
     private void note(RecognisedDatabase database, Stream<SettingSource> sources) {
         DatabaseSettings whole = new DatabaseSettings(view, resources, database);
         // Paths and labels may have expressions, whose values depend on the pod or the item.
@@ -180,11 +191,15 @@ public final class ReadSettings {
         for (Preset.PresetRole role : database.preset().roles()) {
             role.forEach().ifPresent(name -> all.addAll(whole.forEach(name, role.parts())));
         }
-        inItems(database, whole, part -> List.of(new Place(part, Optional.empty(), false)));
+        inItems(
+                database,
+                whole,
+                part -> List.of(new Place(part, Optional.empty(), /* whole= */ false)));
         sources.forEach(source -> {
             if (source.isOfPods()) {
                 readPods(database, all, source).forEach(pod -> note(pod, source));
             } else if (source.isComputedForPods() && !source.of().isEmpty()) {
+                // The expression is computed for other pods, and may use any named value of these.
                 List<PodState> others = readPods(database, all, source);
                 ofValues(database.preset())
                         .filter(named -> named.isOfPods() && named.of().isEmpty())
@@ -201,12 +216,13 @@ public final class ReadSettings {
     private static List<Place> places(
             SettingSource source, List<ValuePath> part, List<DatabaseSettings> all) {
         String text = source.path().orElseThrow();
+        // A path without an expression is the same for all settings.
         return all.stream()
                 .limit(text.contains("<") ? all.size() : 1)
                 .flatMap(settings -> settings.path(text).stream())
                 .distinct()
                 .map(path -> Stream.concat(part.stream(), Stream.of(path)).toList())
-                .map(way -> new Place(way, Optional.of(source), false))
+                .map(way -> new Place(way, Optional.of(source), /* whole= */ false))
                 .toList();
     }
 
@@ -301,7 +317,7 @@ public final class ReadSettings {
                                             new Place(
                                                     List.of(entry(key)),
                                                     Optional.of(source),
-                                                    false)));
+                                                    /* whole= */ false)));
                 });
     }
 

@@ -62,6 +62,7 @@ interface Term {
             if (first.orElse(false)) {
                 return Optional.of(true);
             }
+            // The result is false only if both sides are known to be false.
             return other.value(names)
                     .flatMap(Term::truth)
                     .filter(second -> second || first.isPresent())
@@ -70,6 +71,7 @@ interface Term {
     }
 
     default Term and(Term other) {
+        // De Morgan's law: one false side makes the result false, even if the other is unknown.
         return not().or(other.not()).not();
     }
 }

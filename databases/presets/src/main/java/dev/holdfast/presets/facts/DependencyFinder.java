@@ -20,10 +20,13 @@ import java.util.stream.Stream;
  * A database may not work without another one, as a Kafka may need its ZooKeeper. Its preset says
  * only what sort of database that is, and which setting has the address. This record finds the
  * needed database, by its address or else by shared labels. If neither singles one out, each
- * database of that sort is returned as a possible one.
+ * database of that sort is returned as a possible one: those in the other namespaces that the
+ * address names, or else those in the same namespace.
  *
  * @param offers gives the databases of a namespace
  * @param own the keys of the policies that judge {@code database} itself
+ * @param need the preset's entry. {@code like} matches the needed database's name or image, {@code
+ *     at} gives its addresses, and {@code same} lists the labels that both databases share
  */
 record DependencyFinder(
         Function<String, OfferedDatabases> offers,
@@ -54,22 +57,25 @@ record DependencyFinder(
                                 Stream.of(here),
                                 hosts.orElse(List.of()).stream().map(Host::namespace))
                         .distinct()
-                        .flatMap(this::alike)
+                        .flatMap(this::ofNeededSort)
                         .toList();
+        // Shared labels decide only where the settings have no address.
         List<OfferedDatabases.Database> named =
                 all.stream()
                         .filter(one ->
                                 one.pods().stream()
                                         .anyMatch(pod ->
                                                 hosts.map(them -> isNamed(pod, them))
-                                                        .orElseGet(() -> isKin(pod))))
+                                                        .orElseGet(() -> sharesLabels(pod))))
                         .toList();
         if (!named.isEmpty()) {
-            return needs(named, true);
+            return needs(named, /* sure= */ true);
         }
+        // Another namespace was searched only because the address names it, so its databases are
+        // likelier than the local ones.
         List<OfferedDatabases.Database> elsewhere =
                 all.stream().filter(one -> !one.namespace().equals(here)).toList();
-        return needs(elsewhere.isEmpty() ? all : elsewhere, false);
+        return needs(elsewhere.isEmpty() ? all : elsewhere, /* sure= */ false);
     }
 
     private List<DatabaseNeed> needs(List<OfferedDatabases.Database> found, boolean sure) {
@@ -94,19 +100,19 @@ record DependencyFinder(
         List<String> parts =
                 Stream.of(host.split("\\.", -1)).filter(part -> !part.isEmpty()).toList();
         int svc = parts.lastIndexOf("svc");
-        int last = (svc > 1 ? svc : parts.size()) - 1;
-        Host near = new Host(database.namespace(), parts);
-        if (last < 1) {
-            return Stream.of(near);
+        int namespaceIndex = (svc > 1 ? svc : parts.size()) - 1;
+        Host local = new Host(database.namespace(), parts);
+        if (namespaceIndex < 1) {
+            return Stream.of(local);
         }
-        Host far = new Host(parts.get(last), parts.subList(0, last));
+        Host qualified = new Host(parts.get(namespaceIndex), parts.subList(0, namespaceIndex));
         // Two parts may also be a pod and its Service.
         return parts.size() == 2 && ORDINAL.matcher(parts.getFirst()).find()
-                ? Stream.of(near, far)
-                : Stream.of(far);
+                ? Stream.of(local, qualified)
+                : Stream.of(qualified);
     }
 
-    private Stream<OfferedDatabases.Database> alike(String namespace) {
+    private Stream<OfferedDatabases.Database> ofNeededSort(String namespace) {
         return offers.apply(namespace).databases().stream()
                 .filter(one -> !own.contains(one.key()))
                 .filter(one ->
@@ -133,7 +139,7 @@ record DependencyFinder(
                 .anyMatch(host -> host.names.stream().anyMatch(names::contains));
     }
 
-    private boolean isKin(PodState pod) {
+    private boolean sharesLabels(PodState pod) {
         PodState mine = database.pods().getFirst();
         return !need.same().isEmpty()
                 && need.same().stream()

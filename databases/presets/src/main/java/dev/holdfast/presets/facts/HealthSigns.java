@@ -87,6 +87,7 @@ public final class HealthSigns {
         }
         String key = policy.policy().key();
         Map<String, Map<String, Uncertainty>> doubts = new HashMap<>(before.signs().doubts());
+        // Replaces this policy's doubts, or removes them if it has none now.
         doubts.compute(key, (_, _) -> signs.doubts.get(key));
         return before.with(new DatabaseFacts.Signs(signs.down, doubts, signs.out));
     }
@@ -102,6 +103,7 @@ public final class HealthSigns {
             if (preset.out().filter(sign -> isOut(sign, pod, its)).isPresent()) {
                 out.put(pod.name(), pod.unreadySince());
             }
+            // Of several signs, one that holds despite a fresh report wins.
             preset.down().stream()
                     .filter(sign -> pod.ready() && sign.when().holds(its))
                     .max(Comparator.comparing(Preset.Down::despiteReport))
@@ -141,6 +143,10 @@ public final class HealthSigns {
         }
     }
 
+    /**
+     * Whether the database has said that it no longer needs a pod, at least {@link #NOTICED} after
+     * the pod stopped being Ready.
+     */
     private static boolean isOut(Preset.Out sign, PodState pod, DatabaseSettings settings) {
         try {
             return pod.unreadySince() > 0

@@ -42,6 +42,7 @@ public final class NodeAutoscalers {
                         || (!ControlPlaneNodes.includes(node) && hasClusterAutoscaler()))) {
             return false;
         }
+        // A new node would have the same labels, except those that name this node.
         Map<String, String> labels = new HashMap<>(node.labels());
         String host = labels.getOrDefault("kubernetes.io/hostname", node.name());
         labels.values().removeIf(value -> value.equals(host) || value.equals(node.name()));

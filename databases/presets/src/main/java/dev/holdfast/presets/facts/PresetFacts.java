@@ -108,11 +108,11 @@ public final class PresetFacts {
                         listed(facts.found),
                         facts.notFound,
                         facts.storageByVolume,
-                        Map.of(),
+                        /* assumed= */ Map.of(),
                         facts.promotions,
                         listed(facts.pods)),
                 listed(facts.unread),
-                Set.of(),
+                /* pending= */ Set.of(),
                 RiskAcceptance.of(view, namespace, databases, resources, consent),
                 LiveMigration.pods(view, namespace, resources));
     }
@@ -122,6 +122,10 @@ public final class PresetFacts {
                 .collect(Collectors.toMap(Map.Entry::getKey, each -> List.copyOf(each.getValue())));
     }
 
+    /**
+     * Records how a database fails over, its signs of bad health, and the proxies and databases
+     * that it needs.
+     */
     private void add(RecognisedDatabase database) {
         Preset preset = database.preset();
         preset.promotion().ifPresent(how -> addPromotion(database, how));
@@ -185,6 +189,11 @@ public final class PresetFacts {
         }
     }
 
+    /**
+     * Records, for a database that fails over through the API server, its primaries and when they
+     * step down without the API server. Patroni's {@code failsafe_mode} decides that, or else
+     * CloudNativePG's isolation check.
+     */
     private void addPromotion(RecognisedDatabase database, Preset.Promotes how) {
         DatabaseSettings settings = new DatabaseSettings(view, resources, database);
         if (how.when().map(when -> when.holds(settings)).orElse(true)) {

@@ -33,6 +33,9 @@ public final class RiskAcceptance {
     private RiskAcceptance() {}
 
     /**
+     * Collects the accepted risks, first from the operators' resources, then from each member's
+     * annotation and the drain's options.
+     *
      * @param databases the recognised databases of the namespace
      */
     static AcceptedRisks of(
@@ -42,9 +45,10 @@ public final class RiskAcceptance {
             PresetResources resources,
             DrainConsent consent) {
         Set<String> pause = new HashSet<>();
-        Map<String, String> named = new HashMap<>();
+        Map<String, String> resourceByPolicy = new HashMap<>();
         for (RecognisedDatabase database : databases) {
             Set<String> policies = database.policies(view);
+            // Where several objects claim to be the database's resource, none speaks for it.
             database.preset()
                     .resource()
                     .filter(_ -> !policies.isEmpty())
@@ -55,7 +59,7 @@ public final class RiskAcceptance {
                                     .ifPresent(all ->
                                             all.forEach((name, object) -> {
                                                 policies.forEach(policy ->
-                                                        named.put(
+                                                        resourceByPolicy.put(
                                                                 policy,
                                                                 kind.plural()
                                                                         + "."
@@ -68,24 +72,27 @@ public final class RiskAcceptance {
                                                 }
                                             })));
         }
-        Set<String> withPod = new HashSet<>();
-        Set<String> withNode = new HashSet<>();
+        Set<String> lossWithPod = new HashSet<>();
+        Set<String> lossWithNode = new HashSet<>();
         for (PolicyMembers policy : view.policies(namespace)) {
             for (PodState pod : policy.members()) {
+                // The eviction webhook does not see a drain's options, so they accept a pause only
+                // for a pod that no enforced policy guards.
                 boolean unguarded = Eviction.enforcing(view, pod).isEmpty();
                 if (consent.lossOf().contains(AcceptedPauses.nameForLoss(pod))) {
-                    withNode.add(pod.name());
+                    lossWithNode.add(pod.name());
                 }
                 if (isAnnotated(view, resources, pod)
-                        || (unguarded && (consent.pause() || withNode.contains(pod.name())))) {
+                        || (unguarded && (consent.pause() || lossWithNode.contains(pod.name())))) {
                     pause.add(pod.name());
                 }
                 if (unguarded && consent.emptyDirs() && pause.contains(pod.name())) {
-                    withPod.add(pod.name());
+                    lossWithPod.add(pod.name());
                 }
             }
         }
-        return new AcceptedRisks(pause, withPod, withNode, consent.checkedUntil(), named);
+        return new AcceptedRisks(
+                pause, lossWithPod, lossWithNode, consent.checkedUntil(), resourceByPolicy);
     }
 
     /** Whether a pod, its StatefulSet or its Deployment has the annotation. */

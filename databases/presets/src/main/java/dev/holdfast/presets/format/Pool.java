@@ -78,6 +78,7 @@ public record Pool(
                 parts.map(path -> ValuePath.of(path).readAll(object)).orElse(List.of(object))) {
             ExpressionNames names = key -> value(key, part).or(() -> value(key, object));
             Map<String, String> known = filled(selector, names);
+            // A pool needs a known size, and a value for each label of its selector.
             if (replicas.value(names).orElse("") instanceof Long count
                     && count >= 0
                     && !known.containsValue("")) {

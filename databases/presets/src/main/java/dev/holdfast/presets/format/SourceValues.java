@@ -27,6 +27,7 @@ public final class SourceValues {
             all.addAll(found.isEmpty() ? source.unset().stream().toList() : found);
         }
         List<String> different = all.stream().distinct().toList();
+        // Without any value, only Count has a result: 0.
         if (source.take().isEmpty()
                 || (all.isEmpty() && source.take().get() != SettingSource.Take.Count)) {
             return different;

@@ -56,6 +56,7 @@ final class DraftRole {
      */
     static DraftRole skeleton(Map<?, ?> general) {
         WrittenRole role = new WrittenRole(general);
+        // The general rules set both an uncertainty and a quorum only for several pods.
         boolean guessed = role.uncertainty().isPresent() && role.hasQuorum();
         role.removeUncertainty();
         if (!guessed) {
@@ -90,6 +91,7 @@ final class DraftRole {
         int factor = smallestGroup(members);
         role.removeSelector();
         role.set(members.role().replication().amongAny(factor));
+        // The change makes a no unknown. If a yes is in doubt already, both are unknown.
         boolean doubted =
                 role.uncertainty().filter(own -> own.as() != Uncertainty.As.WorstCase).isPresent();
         role.set(
@@ -145,6 +147,7 @@ final class DraftRole {
         for (int i = 0; i < goals.size(); i++) {
             Goal goal = goals.get(i);
             String at = "survive[" + i + "]";
+            // A missing rack does not rule out a goal that loses only nodes.
             Optional<PolicyFinding> hopeless =
                     find(findings, PolicyCode.CANNOT_HOLD, at)
                             .or(() -> find(findings, PolicyCode.MAJORITY_OF_TWO, at))

@@ -68,14 +68,16 @@ public record Init(
         Map<String, WantedPods> wanted = new HashMap<>();
         ClusterView view = given;
         for (String namespace : namespaces) {
-            SteadyState lasting = new SteadyState(given, namespace, presets, resources);
-            wanted.put(namespace, lasting.wanted());
+            SteadyState steadyState = new SteadyState(given, namespace, presets, resources);
+            wanted.put(namespace, steadyState.wanted());
+            // Without stored generated policies, the live view only gets the operators' missing
+            // pods. Otherwise the steady state replaces it, as it does for the leader.
             if (given.kept(namespace).isEmpty()) {
-                for (PodState pod : lasting.wanted().ofPools()) {
+                for (PodState pod : steadyState.wanted().ofPools()) {
                     view = withoutIdleClaims(view, pod).apply(new Change.PodPut(pod));
                 }
             } else {
-                view = lasting.in(without(view, namespace));
+                view = steadyState.in(without(view, namespace));
                 view =
                         view.applyEach(
                                 view.idleClaims(namespace),
@@ -91,6 +93,8 @@ public record Init(
                     drafts.stream()
                             .filter(draft -> draft.isReady() && draft.namespace().equals(namespace))
                             .toList();
+            // Names the drafts. Of the stored policies that are left over, those in force whose
+            // pods no draft has are printed as they are.
             PolicyDrafts.name(ready, given, namespace).stream()
                     .filter(stored -> given.policy(namespace, stored.name()) != null)
                     .filter(stored -> ready.stream().noneMatch(draft -> draft.hasPodsOf(stored)))

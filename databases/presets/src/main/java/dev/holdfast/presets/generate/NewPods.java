@@ -67,6 +67,7 @@ public final class NewPods {
      * @param owner the pod's StatefulSet
      */
     public boolean mayGetPolicy(PodState pod, Optional<StatefulSetState> owner) {
+        // A Job's pod is no member, but may fill a member's volume.
         if (pod.isOwnedBy("Job")) {
             return !pod.claims().isEmpty()
                     && presets.stream()
@@ -80,6 +81,7 @@ public final class NewPods {
         }
         boolean stateless =
                 pod.owner().map(its -> StatelessPods.OWNERS.contains(its.kind())).orElse(true);
+        // A pod of a stateless kind of owner needs a disk. A preset without roles makes no policy.
         return (!stateless || Workload.hasDisk(pod))
                 && Recognition.of(view, List.of(pod), presets, PresetResources.NONE).stream()
                         .anyMatch(database -> !database.preset().roles().isEmpty());

@@ -249,12 +249,14 @@ final class PolicyDraft {
      */
     void fix(ClusterView view) {
         doubtUnjudgedNeed();
+        // Domain 0 of a generated policy is the zone.
         withoutZones = view.topology(generated).nodesWithValue(0) == 0;
         if (withoutZones) {
             roles.forEach(DraftRole::withoutZones);
         }
         List<PolicyFinding> found = findings(view);
         roles.forEach(role -> role.fix(found));
+        // The fixes may have removed findings, so the policy is reviewed again.
         findings = found.isEmpty() ? found : findings(view);
     }
 

@@ -53,6 +53,7 @@ final class PolicyDrafts {
         view.policies(namespace).forEach(members -> taken.add(members.policy().name()));
         view.pending(namespace).stream().map(PendingPolicy::name).forEach(taken::add);
         for (PolicyDraft draft : drafts) {
+            // Of several stored policies, the one with the draft's own name wins.
             Optional<DataPlacementPolicy> stored =
                     left.stream()
                             .filter(draft::hasPodsOf)

@@ -66,6 +66,11 @@ final class PolicyGenerator {
         this.notes = new GeneratedNotes(view, namespace, steadyState, presets, resources);
     }
 
+    /**
+     * Drafts the policies from the steady state, and matches them with the stored ones by their
+     * pods. Then it decides about each stored policy without a draft, and about each draft. Drafts
+     * that cannot be applied are listed as left out.
+     */
     Generation generation() {
         Databases databases = Databases.of(steadyState.in(ClusterView.EMPTY), presets, resources);
         List<PolicyDraft> drafts = PolicyDrafts.of(databases, _ -> true);
@@ -118,9 +123,11 @@ final class PolicyGenerator {
         unread.removeAll(stored.kept().orElseThrow().unread());
         boolean shrinks = shrinks(stored, next);
         boolean sizeIsPodCount = !Guesses.isSized(draft.members(), steadyState.wanted());
+        // The stored policy stays while the draft may know less: a resource can no longer be
+        // listed, a restore is under way, or members that seem gone may still have data.
         if (!unread.isEmpty()
                 || awaitsOwners(stored)
-                || (shrinks && loses(stored))
+                || (shrinks && isLosingMembers(stored))
                 || (shrinks && sizeIsPodCount && hasIdleClaims(selector))) {
             return held(stored, unread);
         }
@@ -131,6 +138,7 @@ final class PolicyGenerator {
         if (becomesGuess && isRolling(selector)) {
             return held(stored, List.of());
         }
+        // A new guess or a lower count of pods may pass, so the change waits.
         if (becomesGuess || (shrinks && sizeIsPodCount)) {
             return later(stored, wanted);
         }
@@ -149,6 +157,7 @@ final class PolicyGenerator {
     private Outcome withoutDraft(DataPlacementPolicy stored, List<PolicyDraft> ready) {
         LabelSelector selector = stored.spec().selector();
         List<PodState> pods = steadyState.pods(selector);
+        // The view does not list a stored policy that a person's policy overrides.
         if (view.policy(namespace, stored.name()) == null
                 || pods.stream().anyMatch(this::hasWrittenPolicy)
                 || ready.stream().anyMatch(draft -> draft.hasPodsOf(stored))) {
@@ -164,6 +173,7 @@ final class PolicyGenerator {
         if (notes.hasOwner(stored)) {
             return held(stored, List.of());
         }
+        // The policy had owners and none is left, so its database was deleted.
         if (!stored.kept().orElseThrow().owners().isEmpty()) {
             return gone(stored);
         }
@@ -231,7 +241,7 @@ final class PolicyGenerator {
      * Whether members of a stored policy are being scaled away, or are stopped and still have their
      * data.
      */
-    private boolean loses(DataPlacementPolicy stored) {
+    private boolean isLosingMembers(DataPlacementPolicy stored) {
         ClusterView with = ClusterView.EMPTY.apply(new Change.PolicyPut(stored));
         return steadyState.wanted().loses(with.policy(stored.key()).orElseThrow());
     }

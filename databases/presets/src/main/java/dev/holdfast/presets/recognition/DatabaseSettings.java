@@ -226,7 +226,7 @@ public final class DatabaseSettings implements ExpressionNames {
         for (Preset.Value value : database.preset().values()) {
             if (value.name().equals(name)) {
                 return value.from().stream()
-                        .flatMap(source -> read(source, false).stream())
+                        .flatMap(source -> read(source, /* forRole= */ false).stream())
                         .findFirst();
             }
         }
@@ -270,6 +270,8 @@ public final class DatabaseSettings implements ExpressionNames {
         if (!source.when().map(when -> when.holds(this)).orElse(true)) {
             return Optional.empty();
         }
+        // Only a value that is computed for other pods is cached. The cache's key has neither the
+        // given values nor the item, so there must be none.
         if (source.of().isEmpty()
                 || !source.isComputedForPods()
                 || !given.isEmpty()
@@ -284,9 +286,14 @@ public final class DatabaseSettings implements ExpressionNames {
         return Objects.requireNonNull(trace.ofOthers.get(question));
     }
 
+    /**
+     * Computes a source's value, or reads it from pods or objects. If a place is unread, the places
+     * disagree or the value is unexpected, the result is empty and the trace gets the cause.
+     */
     private Optional<Object> value(SettingSource source, boolean forRole) {
         boolean checked = forRole || source.is().isPresent();
         if (source.path().isEmpty() && !source.isOfPods() && !source.isComputedForPods()) {
+            // A source with only a condition has the value true.
             return source.value()
                     .map(value -> value.value(this))
                     .orElse(Optional.of(true))
@@ -317,6 +324,8 @@ public final class DatabaseSettings implements ExpressionNames {
                     "%s %s %s: %s, which the preset does not know."
                             .formatted(
                                     Character.toUpperCase(origin.charAt(0)) + origin.substring(1),
+                                    // An origin is either one object, such as "Kafka db/bus", or
+                                    // "the pods".
                                     Character.isUpperCase(origin.charAt(0)) ? "has" : "have",
                                     TextTemplate.text(source.setting(), this),
                                     shown));

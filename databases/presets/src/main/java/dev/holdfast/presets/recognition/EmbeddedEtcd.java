@@ -48,6 +48,12 @@ public final class EmbeddedEtcd {
                 Change.PodPut::new);
     }
 
+    /**
+     * Makes up the etcd members that no pod shows.
+     *
+     * @param voters the nodes that may run a member
+     * @param embedded whether the members get the labels of the preset {@code etcd-embedded}
+     */
     private static List<PodState> unseen(
             ClusterView view, List<NodeState> voters, boolean embedded) {
         List<PodState> seen = ControlPlaneNodes.etcdPods(view);

@@ -29,6 +29,7 @@ public final class EmptyStatefulSets {
                 statefulSets.put(statefulSet.key(), statefulSet);
             }
         });
+        // A pod NAME-N counts for the StatefulSet NAME, also while the pod has no owner.
         view.forEachPod(pod -> {
             int dash = pod.name().lastIndexOf('-');
             if (!pod.finished()

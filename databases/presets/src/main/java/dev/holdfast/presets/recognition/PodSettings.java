@@ -81,6 +81,10 @@ record PodSettings(PodState pod, PresetResources resources) {
         };
     }
 
+    /**
+     * Reads a variable from {@code envFrom}, where the last entry wins. A Secret on the way may
+     * have the variable, so it makes the value unread.
+     */
     private SourceValue inherited(Container container, String name) {
         for (Software.EnvFrom from : container.envFrom().reversed()) {
             if (name.startsWith(from.prefix())) {

@@ -33,7 +33,8 @@ public final class PoolClaims {
 
     /**
      * Returns the names of the leftover claims, sorted; empty for a database that is stopped, or
-     * whose size is not known.
+     * whose size is not known. A claim is left over if it is beyond the size of its pool, or if its
+     * pool is gone.
      */
     public static Optional<List<String>> left(
             ClusterView view,
@@ -51,8 +52,9 @@ public final class PoolClaims {
         }
         List<PodState> pods = view.pods(namespace, selector);
         pods.removeIf(pod -> !PolicyMembers.counts(pod));
-        boolean wanted = false;
+        boolean wantsPods = false;
         List<ClaimState> left = new ArrayList<>();
+        // Each pool takes its pods and claims out of the lists, so those of no known pool remain.
         for (Pool kind : database.preset().pools()) {
             Optional<Map<String, Map<?, ?>>> objects =
                     resources.in(kind.resource().type(), namespace);
@@ -60,9 +62,11 @@ public final class PoolClaims {
                 for (Pool.Sized pool : kind.of(object.getKey(), object.getValue())) {
                     List<PodState> its =
                             pods.stream().filter(pod -> pool.has(pod.labels())).toList();
+                    // A pool is this database's if it has one of its pods, or would make pods with
+                    // its labels.
                     if (!its.isEmpty()
                             || (!pool.labels().isEmpty() && selector.matches(pool.allLabels()))) {
-                        wanted |= pool.replicas() > 0;
+                        wantsPods |= pool.replicas() > 0;
                         left.addAll(
                                 beyond(
                                         idle.stream()
@@ -87,7 +91,7 @@ public final class PoolClaims {
             // Every member is of a known pool, so these are of pools that are gone.
             left.addAll(idle);
         }
-        return wanted
+        return wantsPods
                 ? Optional.of(left.stream().map(ClaimState::name).sorted().limit(MOST).toList())
                 : Optional.empty();
     }

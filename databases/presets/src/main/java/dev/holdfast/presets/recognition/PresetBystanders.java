@@ -53,6 +53,10 @@ final class PresetBystanders {
                 .containsAll(database.pods());
     }
 
+    /**
+     * Moves a database's bystanders out of its pods. A pod stays if some role has it as a member or
+     * as a witness, unless it is a suspect without an owner.
+     */
     private static RecognisedDatabase setAside(
             ClusterView view, PresetResources resources, RecognisedDatabase database) {
         List<PodState> suspects =
@@ -76,9 +80,11 @@ final class PresetBystanders {
                                             .map(it -> it.holds(settings.of(List.of(pod))))
                                             .orElse(true))
                             .toList();
-            Set<PodState> its = Set.copyOf(Bystanders.among(pods));
+            Set<PodState> suspectsInRole = Set.copyOf(Bystanders.among(pods));
             pods.forEach(pod ->
-                    (its.contains(pod) && witness.filter(it -> it.matches(pod.labels())).isEmpty()
+                    (suspectsInRole.contains(pod)
+                                            && witness.filter(it -> it.matches(pod.labels()))
+                                                    .isEmpty()
                                     ? found
                                     : members)
                             .add(pod));

@@ -43,6 +43,10 @@ public final class StoppedPods {
                 .toList();
     }
 
+    /**
+     * Makes up the pods of a namespace's stopped StatefulSets and pools, and groups them with the
+     * real pods into databases. Only the databases without any real pod are stopped.
+     */
     private static List<PodState> in(
             ClusterView view, String namespace, List<Preset> presets, PresetResources resources) {
         List<PodState> absent = new ArrayList<>();
@@ -73,6 +77,10 @@ public final class StoppedPods {
                 .toList();
     }
 
+    /**
+     * Makes up a StatefulSet's pods from the first ordinal on, as long as each is absent and has
+     * left a claim.
+     */
     private static List<PodState> withClaims(ClusterView view, StatefulSetState set) {
         return IntStream.range(0, MOST)
                 .mapToObj(set::pod)

@@ -67,6 +67,11 @@ public final class WantedPods {
         }
     }
 
+    /**
+     * Starts from the pods that no StatefulSet owns. Then the specs of StatefulSets, Deployments
+     * and operators' pools, in this order, add and remove pods. A terminating pod that no spec
+     * counts is left out.
+     */
     public WantedPods(
             ClusterView view, String namespace, List<Preset> presets, PresetResources resources) {
         this.view = view;
@@ -191,6 +196,8 @@ public final class WantedPods {
     private void add(PresetResources.Kind kind, Pool.Sized pool) {
 
         List<PodState> its = pods.values().stream().filter(pod -> pool.has(pod.labels())).toList();
+        // Skips a pool whose pods an earlier pool has counted, or that has neither a pod to copy
+        // nor labels to make one from.
         if (its.stream().map(PodState::name).anyMatch(pooled::contains)
                 || (its.isEmpty() && pool.labels().isEmpty())) {
             return;

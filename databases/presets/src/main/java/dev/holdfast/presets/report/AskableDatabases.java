@@ -96,6 +96,7 @@ public final class AskableDatabases {
         Map<String, AskableDatabase> found = new TreeMap<>();
         all.forEach((identity, members) -> {
             String name = ReportedPods.name(identity);
+            // Different identities may shorten to one name, so each of them gets a digest.
             if (uses.getOrDefault(name, 0L) > 1) {
                 do {
                     name = withDigest(name, identity);
@@ -111,6 +112,10 @@ public final class AskableDatabases {
         return ReportedPods.name(List.of(name, digest.toString().substring(0, 8)));
     }
 
+    /**
+     * Groups the pods by the identity of their report: the annotated name, else what their preset
+     * says, else their reporter and owner.
+     */
     private Map<List<String>, Members> members(String namespace) {
         List<PodState> pods =
                 view.pods(namespace).stream()
@@ -184,6 +189,8 @@ public final class AskableDatabases {
         unlisted.clear();
         ReportSection section = known.section();
         Optional<Expression> when = section.tls().flatMap(ReportSection.Tls::when);
+        // The preset's condition for TLS is unknown, a resource could not be listed, and no
+        // annotation decides.
         boolean mayNeedTls =
                 when.filter(it -> it.value(known.names()).isEmpty()).isPresent()
                         && !unlisted.isEmpty()

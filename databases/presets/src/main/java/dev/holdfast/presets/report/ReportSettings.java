@@ -108,7 +108,7 @@ record ReportSettings(
         } else if (place.envFile().isPresent()) {
             read = it -> variable(it, name).flatMap(this::plain).flatMap(path -> file(it, path));
         } else if (place.envFrom().isPresent()) {
-            read = container -> inherited(container, name, true);
+            read = container -> inherited(container, name, /* secret= */ true);
         } else {
             read = container -> file(container, name);
         }
@@ -117,13 +117,14 @@ record ReportSettings(
 
     private Optional<Origin> variable(Container container, String name) {
         Optional<Origin> own = Optional.ofNullable(container.env().get(name));
+        // A value that is only $(OTHER) stands for that other variable.
         if (own.orElse(null) instanceof Inline(String text)) {
             Matcher other = REFERENCE.matcher(text);
             if (other.matches()) {
                 return Optional.ofNullable(container.env().get(other.group(1)));
             }
         }
-        return own.or(() -> inherited(container, name, false));
+        return own.or(() -> inherited(container, name, /* secret= */ false));
     }
 
     /**
