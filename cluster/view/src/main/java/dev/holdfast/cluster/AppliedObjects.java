@@ -60,7 +60,8 @@ public final class AppliedObjects implements ObjectSink {
 
     private static final int MOST_ERRORS = 10;
 
-    private final ObjectReader reader = new ObjectReader(new StorageReader(List.of()), true);
+    private final ObjectReader reader =
+            new ObjectReader(new StorageReader(List.of()), /* software= */ true);
     private final String namespace;
     private final List<Change> changes = new ArrayList<>();
     private final List<Map<String, Object>> objects = new ArrayList<>();
@@ -98,11 +99,13 @@ public final class AppliedObjects implements ObjectSink {
             Map<String, Object> placed = placed(object, id);
             ObjectId named = named(placed);
             Use use = read(named, placed).orElseGet(() -> keep(placed, file, line));
+            // A sample of the object's pods: from its template, or guessed for another kind.
             Optional<PodState> pod =
                     use == Use.unrelated
                             ? UnplannedPods.guess(named, placed)
                             : Optional.ofNullable(workloads.get(named))
                                     .map(WorkloadManifest::example);
+            // Such objects make or limit pods, so the answer must say that it leaves them out.
             if (use == Use.unrelated
                     && (pod.isPresent()
                             || id.kind().equals("RuntimeClass")
@@ -160,11 +163,13 @@ public final class AppliedObjects implements ObjectSink {
         Optional<ObservedObject> fact = reader.read(object);
         List<Change> own = new ArrayList<>(fact.flatMap(AppliedObjects::change).stream().toList());
         if (own.isEmpty()) {
+            // A throwaway ViewAssembly translates these kinds into changes, and adds them to own.
             fact.filter(it ->
                             it instanceof ObservedObject.OfVolume
                                     || it instanceof ObservedObject.OfCsiDriver
                                     || it instanceof ObservedObject.OfNamespace)
                     .ifPresent(it -> new ViewAssembly(List.of(), own::add).put(id, it));
+            // Add what only commands read of the object. A PersistentVolume counts as unclaimed.
             (id.type().equals("PersistentVolume")
                             ? Optional.of(ListedFactReader.free(Field.root(object)))
                             : ListedFactReader.read(id, object))
@@ -198,6 +203,7 @@ public final class AppliedObjects implements ObjectSink {
         Operators.databaseOf(object)
                 .ifPresentOrElse(
                         database -> {
+                            // Throws if the resource has no name.
                             var _ = Field.root(object).at("metadata").at("name").requiredText();
                             databases
                                     .computeIfAbsent(

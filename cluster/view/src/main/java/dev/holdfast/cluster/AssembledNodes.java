@@ -121,6 +121,7 @@ final class AssembledNodes {
         TreeSet<String> touched = new TreeSet<>();
         List<StorageProfile> known = hosts.known();
         facts.forEach((id, said) -> enter(id, said, touched));
+        // When the hosts of a storage system become known or unknown, any node may change.
         if (!known.equals(hosts.known())) {
             touched.addAll(nodes.keySet());
         }
@@ -222,6 +223,7 @@ final class AssembledNodes {
             }
             return;
         }
+        // The storage systems that are down here, by every name that a volume may use for them.
         List<String> sources =
                 down.getOrDefault(name, new TreeMap<>()).values().stream()
                         .distinct()

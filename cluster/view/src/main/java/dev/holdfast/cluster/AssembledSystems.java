@@ -119,8 +119,13 @@ final class AssembledSystems {
                 .map(kind::cast);
     }
 
+    /**
+     * Describes a system's storage nodes: which take no new copies and why, and how the system
+     * rebuilds copies. A node whose disks are promised to other copies ({@code BOOKED}) counts as
+     * full if its free space is at or below the system's minimum.
+     */
     private StorageSystemState.Hosts hosts(StorageProfile profile, StorageProfile.Pods pods) {
-        int least =
+        int leastFreePercent =
                 facts(profile, StorageFact.LeastFree.class)
                         .map(StorageFact.LeastFree::percent)
                         .findFirst()
@@ -131,7 +136,8 @@ final class AssembledSystems {
                 .forEach(node ->
                         closed.put(
                                 node.node(),
-                                node.cause() == NodeClosure.BOOKED && node.freePercent() <= least
+                                node.cause() == NodeClosure.BOOKED
+                                                && node.freePercent() <= leastFreePercent
                                         ? NodeClosure.FULL
                                         : node.cause()));
         return new StorageSystemState.Hosts(
@@ -152,6 +158,10 @@ final class AssembledSystems {
                 profile.rebuilds().flatMap(StorageProfile.Rebuilds::delay));
     }
 
+    /**
+     * Returns the conditions on which a system removes the PodDisruptionBudget of its own pod on a
+     * cordoned node; empty if it never does.
+     */
     private Optional<StorageSystemState.Budgets> budgets(StorageProfile profile) {
         boolean always =
                 facts(profile, StorageFact.Does.class)

@@ -97,6 +97,7 @@ final class DumpCollector implements ObjectSink {
             return;
         }
         newest.see(object);
+        // These objects are kept whole, for Dump.others.
         if (others.contains(id.type()) || BudgetReader.reads(id)) {
             String namespace = id.namespace().isEmpty() ? "default" : id.namespace();
             seen.add(
@@ -114,8 +115,11 @@ final class DumpCollector implements ObjectSink {
                 infos.add(DumpInfo.read(Field.root(object)));
                 return;
             }
+            // The traced tree notes which fields the readers use, so that the copy has only those.
             TracedTree traced = new TracedTree(object);
             Map<?, ?> tree = copies.isPresent() ? traced.object() : object;
+            // An object may give a fact for the rules, a ListedFact that only commands use, or
+            // both.
             Optional<ObservedObject> usual = reader.read(tree);
             Optional<ListedFact> more = ListedFactReader.read(id, tree);
             Optional<ObservedObject> fact = usual.or(() -> more.map(ObservedObject.OfListed::new));
@@ -240,6 +244,7 @@ final class DumpCollector implements ObjectSink {
         copied.putAll(answers.copies());
         ClusterView view =
                 assembly.view().withPolicies(policies).apply(new Change.ListedPut(facts));
+        // Copies, snapshots and backing images on the disks that drains have wiped count as lost.
         view =
                 view.applyAll(WipedCopies.corrections(view, wiped))
                         .apply(WipedCopies.ofDisks(view, wiped));
@@ -248,6 +253,8 @@ final class DumpCollector implements ObjectSink {
         }
         nameForeignFiles();
         Optional<NavigableSet<String>> only = only(files, gaps.withPods());
+        // Pods of kube-system suggest that all namespaces were read. Otherwise the note of holdfast
+        // dump decides; without one, the pod lists of plain files are judged.
         boolean everyPod =
                 view.hasEveryPod()
                         || files.hasCollected("kube-system")
@@ -261,7 +268,7 @@ final class DumpCollector implements ObjectSink {
                 List.copyOf(policies),
                 wanted,
                 Map.copyOf(skipped),
-                newest.get(!infos.isEmpty()),
+                newest.get(/* exact= */ !infos.isEmpty()),
                 files.failures().stream().map(each -> String.valueOf(each.getMessage())).toList(),
                 Stream.concat(gaps.needed(files).stream(), misspelt.stream()).toList(),
                 only,

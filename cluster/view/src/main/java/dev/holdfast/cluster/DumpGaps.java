@@ -95,6 +95,7 @@ final class DumpGaps {
                         "PersistentVolumeClaim",
                         VOLUMES,
                         "PersistentVolume");
+        // A bundle without a single object of one of these resources may not have collected it.
         for (String resource : List.of("nodes", SETS, CLAIMS, VOLUMES)) {
             if (inventory.bundle().isPresent() && !types.contains(usual.get(resource))) {
                 gaps.add(

@@ -10,6 +10,8 @@ import java.util.Map;
 record InNamespace(String namespace, ObjectSink sink) implements ObjectSink {
     @Override
     public void accept(Map<String, Object> object, String file, int line) {
+        // ObjectReader.id fills in the namespace "default" for a namespaced kind; ObjectId.of does
+        // not.
         boolean statesNone = !ObjectReader.id(object).equals(ObjectId.of(object));
         if (statesNone && object.get("metadata") instanceof Map<?, ?> stated) {
             Map<Object, Object> metadata = new LinkedHashMap<>(stated);

@@ -68,6 +68,10 @@ record ObjectVersions(
         return chosen;
     }
 
+    /**
+     * Picks one occurrence of an object; empty if two differ and neither is newer. Two files of a
+     * bundle with the same resourceVersion are no conflict, and the first by name is taken.
+     */
     private Optional<Seen> choose(List<Seen> newestFirst) {
         Seen newest = newestFirst.getFirst();
         for (Seen other : newestFirst.subList(1, newestFirst.size())) {

@@ -50,9 +50,12 @@ final class ReadFields {
     }
 
     /**
-     * Returns the fields of an object that the readers used; empty if it gave no fact.
+     * Returns the fields of an object that the readers used; empty if it gave no fact. It marks a
+     * few more fields to keep, copies the marked fields, and then removes those that were read but
+     * that no answer needs.
      *
-     * @param listed whether the object also has a fact that only commands read
+     * @param listed whether a command, such as the dry run, has read something of the object. It is
+     *     then kept even if it tells nothing about storage
      */
     Map<String, Object> of(TracedTree object, ObservedObject fact, boolean listed) {
         switch (fact) {
@@ -67,12 +70,16 @@ final class ReadFields {
         }
         Map<String, Object> copy = object.copy();
         switch (fact) {
+            // A node's annotations are read only for the evicted pods for which a drain reserves
+            // its zone and rack. This node has no such reservation.
             case ObservedObject.OfNode(var node, _) when node.drained().members().isEmpty() ->
                     at(copy, "metadata").remove("annotations");
             case ObservedObject.OfPod _ -> pod(copy);
             case ObservedObject.OfStatefulSet _ -> pod(at(at(copy, "spec"), "template"));
             case ObservedObject.OfVolume(var volume)
                     when profiles.stream().noneMatch(profile -> profile.speaksFor(volume)) -> {
+                // The handle only serves to find a volume among its storage system's objects, and
+                // no profile describes this volume's driver.
                 at(at(copy, "spec"), "csi").remove("volumeHandle");
                 at(at(copy, "spec"), volume.driver()).remove("volumeID");
             }

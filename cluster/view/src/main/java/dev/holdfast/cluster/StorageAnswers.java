@@ -70,8 +70,10 @@ final class StorageAnswers {
             Dump.Options options, ViewAssembly assembly, Set<ObjectId> before) {
         List<StorageProfile> asked =
                 options.profiles().stream().filter(profile -> profile.rest().isPresent()).toList();
+        // Remove the objects of the last answers: an object without facts counts as deleted.
         assembly.put(
                 before.stream().collect(Collectors.toMap(id -> id, _ -> List.<StorageFact>of())));
+        // Each server is believed again, until a failure below says otherwise.
         asked.forEach(profile -> assembly.trust(profile, new CopyIndex.Trust.Fresh()));
         StorageAnswers answers =
                 new StorageAnswers(
@@ -198,6 +200,8 @@ final class StorageAnswers {
             errors.accept(new DumpFinding(file, line, name, "", message));
             return;
         }
+        // A placeholder for a failed request that only commands send. The other answers still
+        // count.
         if (asked.get().onlyCommands()
                 && answer instanceof Map<?, ?> fields
                 && fields.get(RestRequests.FAILED) != null) {

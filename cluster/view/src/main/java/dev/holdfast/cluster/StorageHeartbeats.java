@@ -67,9 +67,11 @@ final class StorageHeartbeats {
         running = true;
         List<ObjectId> fallen = new ArrayList<>();
         pulses.replaceAll((key, pulse) -> {
+            // Heartbeats that were entered before the first tick start to age now.
             if (first) {
                 return new Pulse(pulse.beat, now, pulse.silent);
             }
+            // While Holdfast has no fresh data about the system, its heartbeats do not age.
             if (unheard.contains(key.profile)) {
                 return new Pulse(pulse.beat, pulse.since + passed, pulse.silent);
             }

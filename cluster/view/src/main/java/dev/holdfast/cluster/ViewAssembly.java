@@ -49,7 +49,7 @@ public final class ViewAssembly {
      */
     public ViewAssembly(List<StorageProfile> profiles, Consumer<Change> listener) {
         this.listener = listener;
-        this.byLabel = LocalityNamespaces.of(false, profiles, List.of());
+        this.byLabel = LocalityNamespaces.of(/* all= */ false, profiles, List.of());
         this.volumes = new AssembledVolumes(profiles, name -> view.volume(name), this::apply);
         this.nodes = new AssembledNodes(profiles, this::apply, volumes::nodeRenamed);
         this.systems = new AssembledSystems(profiles, this::apply);
@@ -71,6 +71,7 @@ public final class ViewAssembly {
                 putDriver(id.name(), attachRequired);
             }
             case ObservedObject.OfPod(var pod) -> {
+                // A storage system's own pod shows that the system is installed.
                 systems.see(pod);
                 if (!pod.equals(view.pod(pod.namespace(), pod.name()))) {
                     apply(new Change.PodPut(pod));
@@ -115,7 +116,7 @@ public final class ViewAssembly {
                     put(new Change.LocalityPut(id.name(), byLabel.modeOf(id.name(), label)));
             case ObservedObject.OfDrains _,
                     ObservedObject.OfBackingImage _,
-                    ObservedObject.OfListed _ -> {} // they are added to a whole view
+                    ObservedObject.OfListed _ -> {} // the caller adds these to the finished view
             case ObservedObject.OfOther _ -> {} // no rule reads it
         }
     }
@@ -176,7 +177,7 @@ public final class ViewAssembly {
         switch (id.type()) {
             case "Node" -> nodes.remove(id.name());
             case ObjectReader.CSI_NODE -> nodes.putDrivers(id.name(), null);
-            case ObjectReader.CSI_DRIVER -> putDriver(id.name(), false);
+            case ObjectReader.CSI_DRIVER -> putDriver(id.name(), /* attachRequired= */ false);
             case "Pod" -> {
                 if (view.pod(id.namespace(), id.name()) != null) {
                     apply(new Change.PodGone(id.namespace(), id.name()));
@@ -210,6 +211,7 @@ public final class ViewAssembly {
                 }
             }
             case "PersistentVolume" -> volumes.remove(id.name());
+            // Any other kind is a storage system's object, which is removed by giving it no facts.
             default -> put(Map.of(id, List.of()));
         }
     }

@@ -61,6 +61,10 @@ final class Archive {
         return start.startsWith("PK\3\4") || start.startsWith("PK\5\6");
     }
 
+    /**
+     * Visits the files of a tar stream. The limit on the stream alternates: {@link #LONGEST_HEADER}
+     * more bytes while a header is read, and {@code maxBytes} in all while contents are.
+     */
     void readTar(InputStream in) throws IOException {
         ByteLimit bytes = new ByteLimit(in, LONGEST_HEADER);
         try (TarArchiveInputStream tar = new TarArchiveInputStream(bytes, "UTF-8")) {
@@ -77,6 +81,7 @@ final class Archive {
                 requireWithinLimits(entries, stated);
                 requireWithinLimits(entries, bytes.count() + entry.getRealSize());
                 bytes.limit(maxBytes);
+                // The unlimited ByteLimit only keeps the tar stream open when a file is closed.
                 if (!entry.isDirectory() && BundleFile.isRead(entry.getName())) {
                     visit(entry.getName(), () -> new ByteLimit(tar, Long.MAX_VALUE));
                 }
@@ -149,6 +154,7 @@ final class Archive {
             try {
                 plain = DocumentReader.plain(packed);
             } catch (IOException e) {
+                // The visitor gets the failure when it opens the file, as for any unreadable file.
                 visitor.visit(
                         new BundleFile(
                                 whole,

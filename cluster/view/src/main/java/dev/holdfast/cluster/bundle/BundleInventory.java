@@ -223,7 +223,7 @@ public final class BundleInventory {
                 gap(file, failure.path, file + " cannot be read", promisesObjects(failure.path))
                         .ifPresent(all::add));
         withoutObjects.forEach((file, path) ->
-                gap(file, path, file + " has no Kubernetes objects", false)
+                gap(file, path, file + " has no Kubernetes objects", /* anywhere= */ false)
                         .filter(gap -> !gap.resource().isEmpty() || promisesObjects(path))
                         .ifPresent(all::add));
         empty.forEach((file, path) ->
@@ -250,6 +250,7 @@ public final class BundleInventory {
         }
         Optional<String> root = root(path);
         String inside = path.substring(root.map(String::length).orElse(0));
+        // cluster-info dump writes NAMESPACE/RESOURCE.json: group 1 and group 2.
         Matcher listed = IN_CLUSTER_INFO.matcher(inside);
         if (root.isPresent()
                 && roots.get(root.get()) == BundleTool.CLUSTER_INFO

@@ -71,6 +71,11 @@ final class CollectionErrors {
         }
     }
 
+    /**
+     * Returns the gap for one key of Troubleshoot's error file, split at its slash: a namespace, or
+     * for custom resources the resource and perhaps a namespace. A key of another form widens the
+     * gap to all.
+     */
     private static BundleGap gap(BundleFile file, String subject, String[] key) {
         if (subject.equals(CUSTOM)) {
             boolean isResource = key[0].matches("[a-z0-9-]+\\.[a-z0-9.-]+");

@@ -124,10 +124,12 @@ public final class DumpReader {
         }
         Optional<BundlePath> place = bundles ? BundlePath.of(entry.path()) : Optional.empty();
         inventory.found(entry, place);
+        // The resource whose collection failed, if this is one of Troubleshoot's error files.
         Optional<String> failed = place.flatMap(CollectionErrors::subject);
         if (failed.isPresent()) {
             inventory.lacks(CollectionErrors.ofTroubleshoot(entry, failed.get()));
         } else if (place.filter(BundlePath::again).isEmpty()) {
+            // A file that only repeats another in a second API version (again) is left out.
             try {
                 objects(entry, place);
             } catch (UnreadableDocumentException e) {
@@ -138,10 +140,16 @@ public final class DumpReader {
         }
     }
 
+    /**
+     * Hands the objects of one file to the sink, or notes in the inventory that it has none.
+     *
+     * @param place what the file's path says in a known tool's layout; empty for any other path
+     */
     private void objects(BundleFile entry, Optional<BundlePath> place) throws IOException {
         try (InputStream packed = entry.content().open();
                 InputStream in = DocumentReader.plain(packed)) {
             String start = start(in);
+            // If the path tells the kind, the text need not state it, so hasObjects is not asked.
             boolean expected =
                     place.filter(BundleDialect::tellsKind).isPresent() && !start.isBlank();
             if (place.isEmpty() && isEmpty(start)) {
@@ -157,6 +165,7 @@ public final class DumpReader {
         }
     }
 
+    /** Parses a text. Output of {@code kubectl cluster-info dump} is first cleared of its logs. */
     private void document(InputStream in, String start, String name, ObjectSink to)
             throws UnreadableDocumentException {
         if (WithoutLogs.mayBe(start)) {

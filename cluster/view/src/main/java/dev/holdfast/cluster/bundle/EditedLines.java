@@ -52,6 +52,7 @@ abstract class EditedLines extends InputStream {
         return read == 0 && length > 0 ? -1 : read;
     }
 
+    /** Edits further lines until {@link #line} has an unread byte. Returns false at the end. */
     private boolean fill() throws IOException {
         while (at == line.length) {
             int end = endOfLine();
@@ -68,6 +69,9 @@ abstract class EditedLines extends InputStream {
         return true;
     }
 
+    /**
+     * Returns the index in {@link #ahead} after the next line, and refills that buffer if needed.
+     */
     private int endOfLine() throws IOException {
         for (int i = from; i < to; i++) {
             if (ahead[i] == '\n') {

@@ -114,8 +114,9 @@ final class AliasParser extends YAMLParser {
 
     @Override
     protected @Nullable Event nextEvent() {
+        // An alias is being expanded: its recorded events come before any new one.
         if (next < replayed.to) {
-            return note(again());
+            return note(nextReplayed());
         }
         @Nullable Event event = super.nextEvent();
         switch (event) {
@@ -124,7 +125,7 @@ final class AliasParser extends YAMLParser {
             }
             case AliasEvent alias -> {
                 replay(alias);
-                return note(again());
+                return note(nextReplayed());
             }
             case DocumentEndEvent _ -> {
                 recorded.clear();
@@ -141,6 +142,7 @@ final class AliasParser extends YAMLParser {
         return note(event);
     }
 
+    /** Starts to replay the value that an alias names, unless that adds too much text. */
     private void replay(AliasEvent alias) {
         @Nullable Span span = anchors.get(alias.getAlias());
         if (span == null) {
@@ -167,7 +169,7 @@ final class AliasParser extends YAMLParser {
         next = span.from;
     }
 
-    private Event again() {
+    private Event nextReplayed() {
         return recorded.get(next++);
     }
 

@@ -90,6 +90,11 @@ public final class DocumentReader {
         }
     }
 
+    /**
+     * Parses a text as JSON or as YAML, by its first character. kubectl also accepts JSON documents
+     * followed by {@code ---} and YAML. The JSON parser then sees the text end at that separator,
+     * and the YAML parser reads the rest.
+     */
     private static void parse(InputStream text, String name, long maxBytes, ObjectSink sink)
             throws IOException {
 
@@ -97,15 +102,15 @@ public final class DocumentReader {
         Charset charset = isUtf16(text) ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
         ParserFailures failures =
                 new ParserFailures(name, Optional.of(TextStart.of(text, charset, json)));
-        JsonDocuments documents = new JsonDocuments(text);
+        JsonDocuments leadingJson = new JsonDocuments(text);
         if (json) {
             parse(
-                    () -> JSON.createParser(ObjectReadContext.empty(), documents),
+                    () -> JSON.createParser(ObjectReadContext.empty(), leadingJson),
                     name,
                     failures,
                     sink);
         }
-        Optional<InputStream> yaml = json ? documents.yaml() : Optional.of(text);
+        Optional<InputStream> yaml = json ? leadingJson.yaml() : Optional.of(text);
         if (yaml.isPresent()) {
             parse(() -> yaml(yaml.get(), charset, maxBytes), name, failures, sink);
         }

@@ -41,6 +41,7 @@ final class JsonDocuments extends InputStream {
         }
         int read = beforeYaml ? -1 : in.read(bytes, offset, Math.min(length, BUFFER));
         for (int i = 0; i < read; i++) {
+            // This line may be a separator. Stop before it, so that the next read examines it.
             if (atLineStart && i > 0 && bytes[offset + i] == '-') {
                 in.unread(bytes, offset + i, read - i);
                 return i;

@@ -49,6 +49,10 @@ final class ListReader {
         }
     }
 
+    /**
+     * Reads one top-level object. If it has {@code items}, it is a list, and only its items go to
+     * the sink.
+     */
     private void document() throws IOException {
         int line = trees.line();
         Map<String, Object> rest = new LinkedHashMap<>();

@@ -140,6 +140,7 @@ public final class TracedTree {
 
         @Override
         public int size() {
+            // Note the first item, so that the list is not empty in the copy.
             if (!list.isEmpty()) {
                 part(0, list.getFirst());
             }
@@ -167,6 +168,7 @@ public final class TracedTree {
 
         @Override
         public boolean isEmpty() {
+            // This notes one field, so that the map is not empty in the copy.
             return names().sorted().findFirst().map(TracedTree.this::field).isEmpty();
         }
 

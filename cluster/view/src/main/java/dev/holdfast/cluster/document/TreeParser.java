@@ -147,6 +147,7 @@ final class TreeParser {
             merge(object, value);
             return;
         }
+        // A field that came from a merge key may be replaced once; that is no duplicate.
         if (!merged.isEmpty() && merged.containsKey(object) && merged.get(object).remove(name)) {
             object.remove(name);
         }

@@ -38,6 +38,7 @@ public final class ChangeWatch {
                             .toList();
             return false;
         }
+        // Restart the watches that have ended and do not come back.
         watches.forEach(TreeWatch::look);
         // The role of an older release allows only reads.
         if (watches.stream().anyMatch(TreeWatch::isForbidden)) {

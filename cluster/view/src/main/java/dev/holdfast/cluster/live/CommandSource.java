@@ -89,11 +89,14 @@ final class CommandSource {
         Instant listing = start;
         while (watched && !(source.isCurrent() && source.hasToldAll())) {
             Instant now = Instant.now();
+            // CATCH_UP does not run while a list arrives, or while the first one is awaited without
+            // a failure.
             listing =
                     source.isReceiving() || (!source.isListed() && source.problem() == null)
                             ? now
                             : listing;
             if (now.isAfter(listing.plus(CATCH_UP)) || now.isAfter(start.plus(LONGEST_LIST))) {
+                // A trial list records the cause in source.problem(), for the message.
                 source.ask(ClusterClient.impatient(client), ResourceWatch.LAST_ATTEMPT);
                 throw new KubernetesClientException(
                         source.name()
@@ -144,6 +147,7 @@ final class CommandSource {
                         .where("metadata.name=" + id.name());
         Instant start = Instant.now();
         Set<Optional<String>> read = new HashSet<>();
+        // The object may keep changing, so the watch need only reach any version that was read.
         for (Duration pause = FIRST_PAUSE;
                 !read.contains(source.version(id));
                 pause = pause.multipliedBy(2)) {

@@ -85,6 +85,8 @@ public final class CommandView implements AutoCloseable {
         this.live = LiveView.start(client, watched, FactMaker.keepingSettingsOf(known), listener);
         this.updater = live.updater();
         this.objects = new OperatorObjects(client, watched, starts::get, _ -> {});
+        // A command's LiveView runs no discovery, so report one as done. CommandSource checks
+        // whether each resource is served.
         updater.tell(new ViewEvent.Served(Kinds.REPORT));
         updater.tell(new ViewEvent.Looked(Map.of()));
     }
@@ -109,6 +111,8 @@ public final class CommandView implements AutoCloseable {
      */
     public ClusterView refresh() throws InterruptedException {
         if (silent.getAndSet(false)) {
+            // A watch has missed a change, so all list again. The watches of OperatorObjects do so
+            // when this count changes.
             starts.incrementAndGet();
             expire();
             sources.values().forEach(CommandSource::startOver);
@@ -146,8 +150,11 @@ public final class CommandView implements AutoCloseable {
         publish();
     }
 
+    /** Waits until the view has all events so far. */
     private void publish() {
+        // No probe runs for a command, so the API server is marked as answering here.
         updater.watches().health().answeredNow();
+        // The call returns once earlier events are applied and published; its result is not needed.
         var _ = updater.call(ViewAssembly::view);
     }
 
@@ -263,6 +270,8 @@ public final class CommandView implements AutoCloseable {
      */
     public Map<String, String> refused() {
         Map<String, String> refused = new TreeMap<>();
+        // The resources of all storage systems, less those of the systems that have a
+        // PersistentVolume.
         Set<ApiResource> optional = new HashSet<>();
         options.profiles().forEach(profile -> optional.addAll(profile.resources()));
         updater.call(ViewAssembly::usedProfiles)

@@ -67,6 +67,7 @@ public final class FreshCopies {
         for (RestSource source : sources) {
             source.nameOf(volume)
                     .ifPresent(name -> {
+                        // Start a read without waiting; the source sends the answer to the view.
                         if (addresses.put(volume.name(), new Address(source, name)) == null
                                 && mayBeNew) {
                             var _ = source.read(name);
@@ -112,6 +113,8 @@ public final class FreshCopies {
         ClusterView view = views.get();
         read(view, pod);
         Reads reads = pods.getOrDefault(key(pod), new Reads());
+        // A pod waits only once, and not during the REST after a timeout. It waits for a running
+        // read of a server that answers quickly, or for a claim or volume to reach the view.
         return !reads.waited
                 && System.nanoTime() - restsUntil >= 0
                 && (reads.started.entrySet().stream()

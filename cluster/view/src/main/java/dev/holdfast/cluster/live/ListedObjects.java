@@ -216,6 +216,9 @@ public record ListedObjects(
      * storage systems' objects are worth listing.
      */
     private static final class Reader {
+        /** For a list that answers can do without: a missing permission is not recorded. */
+        private static final BiConsumer<String, String> IGNORE_REFUSAL = (_, _) -> {};
+
         private final KubernetesClient client;
         private final List<StorageProfile> profiles;
         private final ObjectReader reader;
@@ -254,13 +257,13 @@ public record ListedObjects(
             Kinds.EVERYWHERE.stream()
                     .filter(each -> !each.namespaced())
                     .forEach(each -> list(each, "", refused::put));
-            list(Kinds.CSI_NODE, "", (_, _) -> {});
-            list(Kinds.CSI_DRIVER, "", (_, _) -> {});
-            list(Kinds.NAMESPACE, "", (_, _) -> {});
-            Kinds.ONLY_LISTED.forEach(each -> list(each, "", (_, _) -> {}));
+            list(Kinds.CSI_NODE, "", IGNORE_REFUSAL);
+            list(Kinds.CSI_DRIVER, "", IGNORE_REFUSAL);
+            list(Kinds.NAMESPACE, "", IGNORE_REFUSAL);
+            Kinds.ONLY_LISTED.forEach(each -> list(each, "", IGNORE_REFUSAL));
             for (ApiResource resource : Kinds.OF_ADMISSION) {
                 (resource.namespaced() ? namespaces : List.of(""))
-                        .forEach(namespace -> list(resource, namespace, (_, _) -> {}));
+                        .forEach(namespace -> list(resource, namespace, IGNORE_REFUSAL));
             }
             Set<String> needed = new TreeSet<>();
             for (String namespace : namespaces) {
@@ -270,7 +273,7 @@ public record ListedObjects(
             needed.removeAll(namespaces);
             // A refusal is not recorded: without its pods, a Ceph cluster's volumes are reported as
             // unknown.
-            needed.forEach(namespace -> within(namespace, (_, _) -> {}));
+            needed.forEach(namespace -> within(namespace, IGNORE_REFUSAL));
             namespaces.addAll(needed);
             // The Lease is read before the volume copies. A drain drops a wiped copy from it once
             // the storage system knows of the loss, so the other order could miss the loss in both.
@@ -309,18 +312,19 @@ public record ListedObjects(
                     }
                 }
             }
+            // Mayastor's DiskPools are listed in the newest version that is served.
             if (offered.stream()
                     .anyMatch(profile -> profile.name().equals(VolumeLayout.MAYASTOR))) {
                 Kinds.DISK_POOLS.stream()
                         .filter(pools -> isServed(client, pools))
                         .limit(1)
-                        .forEach(pools -> list(pools, "", (_, _) -> {}));
+                        .forEach(pools -> list(pools, "", IGNORE_REFUSAL));
             }
             // If a setting may not be listed, the storage system's default counts.
             Stream.concat(used.stream(), offered.stream())
                     .distinct()
                     .flatMap(profile -> profile.settings().stream())
-                    .forEach(setting -> list(setting, "", (_, _) -> {}));
+                    .forEach(setting -> list(setting, "", IGNORE_REFUSAL));
             images(additions);
         }
 
@@ -330,8 +334,9 @@ public record ListedObjects(
                     Stream.concat(used.stream(), offered.stream())
                             .flatMap(profile -> DiskImage.Source.of(profile.drivers()).stream())
                             .toList();
+            // The empty fact records that BackingImages were listed, even if there are none.
             if (sources.contains(DiskImage.Source.LONGHORN)
-                    && list(BackingImage.RESOURCE, "", (_, _) -> {})) {
+                    && list(BackingImage.RESOURCE, "", IGNORE_REFUSAL)) {
                 additions.accept(
                         new Change.ListedPut(
                                 List.of(
@@ -339,7 +344,7 @@ public record ListedObjects(
                                                 DiskImage.Source.LONGHORN, List.of()))));
             }
             if (!sources.isEmpty()) {
-                list(Kinds.SNAPSHOT_CONTENT, "", (_, _) -> {});
+                list(Kinds.SNAPSHOT_CONTENT, "", IGNORE_REFUSAL);
             }
         }
 

@@ -176,6 +176,8 @@ final class LiveFacts {
      * namespaces whose databases name it get new facts.
      */
     void noteNamespace(String name) {
+        // A named namespace is needed only while it exists. So either it exists and is not needed
+        // yet, or it is gone and still needed.
         if (exists.test(name) == needs.needing(name).isEmpty()) {
             due.addAll(needs.naming(name));
         }
@@ -279,6 +281,7 @@ final class LiveFacts {
      */
     private void make(String namespace) {
         ClusterView view = assembly.view();
+        // Whether databases of other namespaces depend on this one, and its objects can be listed.
         boolean offered =
                 !needs.needing(namespace).isEmpty() && namespaces.whyUnlisted(namespace).isEmpty();
         Set<String> policies =
@@ -290,8 +293,9 @@ final class LiveFacts {
             return;
         }
         long start = System.nanoTime();
-        FactMaker.Made made = made(view, namespace, offered, policies);
-        lookAt(namespace, made.lookedAt());
+        FactMaker.Made made = callPresets(view, namespace, offered, policies);
+        dependOn(namespace, made.lookedAt());
+        // Whether the presets asked for operators' objects whose first list had not arrived.
         boolean early = objects.takeAskedEarly(namespace);
         @Nullable Known before = known.get(namespace);
 
@@ -312,6 +316,8 @@ final class LiveFacts {
                         withoutMembers(view, namespace),
                         end,
                         end - start));
+        // A new outline means new facts for the dependent namespaces. New members only mean that
+        // the listener must check their answers again.
         if (before == null || !before.made.outline().equals(made.outline())) {
             due.addAll(needs.needing(namespace));
         }
@@ -347,7 +353,7 @@ final class LiveFacts {
      * Calls the presets. A failure is caught, so that whatever a tenant writes can harm only the
      * answers for its own namespace.
      */
-    private FactMaker.Made made(
+    private FactMaker.Made callPresets(
             ClusterView view, String namespace, boolean offered, Set<String> policies) {
         try {
             return maker.of(view, namespace, offered, objects);
@@ -366,7 +372,7 @@ final class LiveFacts {
     }
 
     /** Records the other namespaces that this one depends on, and starts or ends their watches. */
-    private void lookAt(String namespace, Set<String> others) {
+    private void dependOn(String namespace, Set<String> others) {
         boolean releases =
                 !others.containsAll(needs.neededBy(namespace))
                         && releasedAt.putIfAbsent(namespace, System.nanoTime()) == null;
@@ -377,7 +383,7 @@ final class LiveFacts {
     }
 
     private void forget(String namespace) {
-        lookAt(namespace, Set.of());
+        dependOn(namespace, Set.of());
         known.remove(namespace);
         maker.forget(namespace);
         due.addAll(needs.needing(namespace));

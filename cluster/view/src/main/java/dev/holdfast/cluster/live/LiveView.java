@@ -48,7 +48,10 @@ public final class LiveView implements AutoCloseable {
     private final ViewUpdater updater;
     private final ViewWatches watches;
     private final Thread thread;
+
+    /** A client that does not retry failed requests, since the probe repeats them anyway. */
     private final KubernetesClient impatient;
+
     private final ScheduledExecutorService prober = executor("holdfast-view-probe");
     private final ScheduledExecutorService looker = executor("holdfast-view-look");
     private final AtomicBoolean looking = new AtomicBoolean();
@@ -213,6 +216,8 @@ public final class LiveView implements AutoCloseable {
     /** Checks that the API server answers, and starts a {@link #look} unless one is running. */
     private void probe() {
         try {
+            // Only whether the request succeeds matters. It is skipped if the last look has ended
+            // with an answer.
             if (!heard.getAndSet(false) || looking.get()) {
                 impatient.getKubernetesVersion();
                 watches.health().answeredNow();
@@ -248,6 +253,7 @@ public final class LiveView implements AutoCloseable {
         try {
             lookAtRevision();
             served.look(this::isFailing, updater::tell);
+            // Find out why any watch is down, and restart those that do not come back.
             watches.all().forEach(source -> source.ask(impatient, ResourceWatch.LAST_ATTEMPT));
             requiredPods.ifPresent(TreeWatch::look);
         } catch (RuntimeException e) {

@@ -56,6 +56,7 @@ final class OperatorWatch implements AutoCloseable {
     /**
      * What all watches of a view share.
      *
+     * @param impatient the same client without retries, for requests that the next attempt repeats
      * @param firstLists limits how many list at a time
      * @param restores as {@link LiveView#restores}
      */
@@ -124,11 +125,11 @@ final class OperatorWatch implements AutoCloseable {
         return System.nanoTime() - nanos > limit.toNanos();
     }
 
+    /** Repeats {@link #attempt}. The pause doubles after each attempt in which no watch began. */
     private void run() {
         Duration retry = FIRST_RETRY;
         try {
-            // A command lists what it may not watch.
-            while (!(state instanceof State.Forbidden) || shared.options.command().isEmpty()) {
+            while (!givesUp()) {
                 retry = attempt() ? FIRST_RETRY : retry;
                 Thread.sleep(retry);
                 Duration last =
@@ -141,8 +142,16 @@ final class OperatorWatch implements AutoCloseable {
     }
 
     /**
-     * Lists the objects, and watches them for as long as that works. Returns false if no watch
-     * began.
+     * Whether to stop trying. The service never does, since it may get the permission later. A
+     * command-line run does once the watch is forbidden, and lists the objects instead.
+     */
+    private boolean givesUp() {
+        return state instanceof State.Forbidden && shared.options.command().isPresent();
+    }
+
+    /**
+     * Finds the version in which the kind is served, lists the objects, and watches them for as
+     * long as that works. Returns false if no watch began.
      */
     private boolean attempt() throws InterruptedException {
         ObjectStore objects = new ObjectStore();
@@ -151,11 +160,12 @@ final class OperatorWatch implements AutoCloseable {
         try {
             shared.firstLists.acquire();
             try {
+                // The watch stays null if the API server does not serve the kind.
                 watch =
                         ApiLists.served(shared.impatient, kind, namespace)
                                 .map(served -> watch(served, objects))
                                 .orElse(null);
-                if (watch != null && !comes(watch)) {
+                if (watch != null && !awaitEstablished(watch)) {
                     failed(watch.isForbidden(), "its watch does not begin");
                     return false;
                 }
@@ -172,12 +182,15 @@ final class OperatorWatch implements AutoCloseable {
                 changed.accept("");
             }
             attempted.complete(true);
+            // Even a healthy watch ends when only a new list can correct the store: objects that
+            // were left out for its size limit would fit now, or etcd was restored from a backup.
             while (watch != null
                     && isUp(watch)
                     && !objects.hasRoomAgain()
                     && restores == shared.restores.getAsLong()) {
                 heard = System.nanoTime();
                 Thread.sleep(LOOK);
+                // Notes that the watch is alive, or restarts it if it does not come back.
                 watch.look();
             }
             return watch != null;
@@ -214,7 +227,7 @@ final class OperatorWatch implements AutoCloseable {
     }
 
     /** Waits for a watch to be established. Returns false if it is forbidden or takes too long. */
-    private boolean comes(TreeWatch watch) throws InterruptedException {
+    private boolean awaitEstablished(TreeWatch watch) throws InterruptedException {
         long since = System.nanoTime();
         while (!watch.isWatching()) {
             if (watch.isForbidden() || isOlder(since, shared.options.staleAfter())) {

@@ -116,6 +116,7 @@ final class ResourceWatch implements FirstLists.Resource {
         SharedIndexInformer<GenericKubernetesResource> made =
                 ListInformer.of(client, list, this::listed, this::handle);
         made.removeNamespaceIndex();
+        // Returning true makes the informer retry after any failure.
         made.exceptionHandler((_, failure) -> {
             failed(failure);
             return true;
@@ -231,6 +232,7 @@ final class ResourceWatch implements FirstLists.Resource {
             failed(e);
         }
         gone.forEach(key -> handler.onDelete(Objects.requireNonNull(store.remove(key)), false));
+        // Report the list as complete.
         listNothing();
     }
 
@@ -437,6 +439,7 @@ final class ResourceWatch implements FirstLists.Resource {
         try {
             list.tryOut(impatient);
             long since = before.orElseGet(System::nanoTime);
+            // The list works, so the informer gets until lastAttempt to resume its watch.
             if (System.nanoTime() - since < lastAttempt.toNanos()) {
                 listable = OptionalLong.of(since);
             } else {

@@ -67,6 +67,8 @@ final class ServedResources {
             int count = mayBeInstalled(version) ? looks.getOrDefault(version, 0) + 1 : 0;
             looks.put(version, count);
             boolean due = count > 0 && isDue(count);
+            // Ask about a served resource only while its watch fails, and about any other when its
+            // group is due.
             List<ApiResource> open =
                     resources.stream()
                             .filter(each -> served.contains(each) ? failing.test(each) : due)

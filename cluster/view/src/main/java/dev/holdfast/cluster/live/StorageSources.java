@@ -128,6 +128,11 @@ final class StorageSources {
         }
     }
 
+    /**
+     * Finds the longest silence among the API server, the discovery of the system's resources and
+     * their watches, and compares it with the limits. A resource that was never discovered or
+     * listed makes the data unusable at once.
+     */
     private Trust judged(StorageProfile profile, long answered) {
         Duration silence = since(answered);
         String who = "the API server is silent";

@@ -288,6 +288,7 @@ final class ViewUpdater implements Runnable {
                 changes.addBusy(namespace);
             }
             case ViewEvent.Call(Runnable work) -> work.run();
+            // Besides ticks, these are late events of watches that were ended or replaced.
             case ViewEvent.Tick _,
                     ViewEvent.Put _,
                     ViewEvent.Refused _,
@@ -331,6 +332,9 @@ final class ViewUpdater implements Runnable {
             }
             case ObservedObject.OfPod(PodState pod) -> {
                 assembly.put(id, new ObservedObject.OfPod(quiet.reduced(pod)));
+                // Holdfast may soon be asked to place this pod, which requests its extended
+                // resource or names another scheduler. So ask the REST servers for its volumes'
+                // copies now.
                 if (pod.isPending()
                         && !pod.needs().isGated()
                         && (pod.marked() || !pod.scheduler().equals(Schedulers.DEFAULT))) {
@@ -338,7 +342,7 @@ final class ViewUpdater implements Runnable {
                 }
             }
             case ObservedObject.OfVolume(var volume) -> {
-                fresh.put(volume, watches.rest(), missing == null);
+                fresh.put(volume, watches.rest(), /* mayBeNew= */ missing == null);
                 assembly.put(id, fact);
             }
             case ObservedObject.OfOther(var node) -> {
@@ -396,6 +400,7 @@ final class ViewUpdater implements Runnable {
         }
         assembly.tick(System.nanoTime());
         lookAtSources();
+        // Tell the view whether objects may be missing; the empty name means all namespaces.
         assembly.halfRead("", watches.areNamespacesBehind());
         @Nullable String unlisted = missing == null ? null : watches.stillMissing();
         if (unlisted == null) {
@@ -404,6 +409,7 @@ final class ViewUpdater implements Runnable {
         view = assembly.view();
         published.forEach(Runnable::run);
         published.clear();
+        // Until the view is first complete, record why not, and merge all changes into one.
         if (missing != null) {
             missing =
                     unlisted == null && facts.hasPending()
@@ -432,6 +438,10 @@ final class ViewUpdater implements Runnable {
         return System.nanoTime() - lookedAt >= TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS);
     }
 
+    /**
+     * Refreshes the list of watches. Twice a second it also checks which have fallen behind, and
+     * what that means for their namespaces, for the facts of presets and for the whole view.
+     */
     private void lookAtSources() {
         boolean due = isTimeToLook();
         if (due || missing != null) {

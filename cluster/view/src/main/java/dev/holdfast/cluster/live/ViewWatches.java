@@ -183,11 +183,17 @@ final class ViewWatches {
 
     /** A watch in all of the cluster, which starts when its turn comes. */
     private ResourceWatch queued(ApiResource resource) {
-        ResourceWatch source = watch(resource, "", false);
+        ResourceWatch source = watch(resource, "", /* everyPod= */ false);
         lists.add(source);
         return source;
     }
 
+    /**
+     * Makes a watch that has not started. A command starts its watches itself, because its user may
+     * lack the permission, and gets whole Node objects for its listener.
+     *
+     * @param everyPod whether the configured pod selector is ignored
+     */
     private ResourceWatch watch(ApiResource resource, String namespace, boolean everyPod) {
         ListRequest list =
                 ListRequest.of(resource, namespace)
@@ -205,7 +211,7 @@ final class ViewWatches {
                         : new ResourceWatch(
                                 client,
                                 list.without(ObjectReader.UNREAD.of(resource)),
-                                new ObjectReader(storage, true)::read,
+                                new ObjectReader(storage, /* software= */ true)::read,
                                 tell);
         return ofCommand ? watch.startingByHand() : watch;
     }

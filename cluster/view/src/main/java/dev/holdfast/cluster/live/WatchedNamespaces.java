@@ -93,7 +93,9 @@ final class WatchedNamespaces {
         this.lists = lists;
         this.refused = refused;
         this.everywhere =
-                options.watchesEveryPod() ? new WorkloadWatches("", true, opener, lists) : null;
+                options.watchesEveryPod()
+                        ? new WorkloadWatches("", /* everyPod= */ true, opener, lists)
+                        : null;
     }
 
     /** Whether the events of a watch still count. The watch of a namespace may have been ended. */
@@ -108,7 +110,9 @@ final class WatchedNamespaces {
     void protect(String namespace, Optional<Enforcement> enforcement) {
         if (!enforcement.equals(assembly.view().protection(namespace))) {
             assembly.protect(namespace, enforcement);
-            settle(namespaces.computeIfAbsent(namespace, name -> new Watched(name, true)));
+            settle(
+                    namespaces.computeIfAbsent(
+                            namespace, name -> new Watched(name, /* everyPod= */ true)));
         }
     }
 
@@ -145,7 +149,8 @@ final class WatchedNamespaces {
                         .orElse(withRequiredPods.contains(namespace));
         if (everywhere == null && (on || namespaces.containsKey(namespace))) {
             Watched watched =
-                    namespaces.computeIfAbsent(namespace, name -> new Watched(name, true));
+                    namespaces.computeIfAbsent(
+                            namespace, name -> new Watched(name, /* everyPod= */ true));
             watched.local = on;
             settle(watched);
         } else {
@@ -175,7 +180,9 @@ final class WatchedNamespaces {
 
     /** Sets whether databases of other namespaces may need one in this namespace. */
     void need(String namespace, boolean needed) {
-        Watched watched = namespaces.computeIfAbsent(namespace, name -> new Watched(name, true));
+        Watched watched =
+                namespaces.computeIfAbsent(
+                        namespace, name -> new Watched(name, /* everyPod= */ true));
         watched.needed = needed;
         settle(watched);
     }
