@@ -46,6 +46,8 @@ final class ClassParameters {
                     } else if (!key.startsWith(OF_KUBERNETES)) {
                         String read = normal.apply(key);
                         // Of two spellings with different values, nobody knows which one counts.
+                        // The space gives the second spelling a key that no reader takes, so it
+                        // stays unknown.
                         String own = all.getOrDefault(read, value).equals(value) ? read : key + " ";
                         all.put(own, value);
                         left.put(own, value);
@@ -82,6 +84,7 @@ final class ClassParameters {
      */
     String require(String key, Predicate<String> valid) {
         String value = take(key, valid);
+        // The parameter is still left only if its value failed the test.
         if (left.containsKey(key)) {
             invalid.add(quoted(key));
             left.remove(key);

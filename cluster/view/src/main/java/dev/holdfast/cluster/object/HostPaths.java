@@ -95,6 +95,7 @@ enum HostPaths {
                         .flatMap(container -> container.at("volumeMounts").items().stream())
                         .filter(mount -> mount.at("name").text().equals(volume.at("name").text()))
                         .toList();
+        // A volume is read-only only if it has mounts, and all of them say so.
         return mounts.isEmpty() || mounts.stream().anyMatch(mount -> !mount.at("readOnly").flag());
     }
 }

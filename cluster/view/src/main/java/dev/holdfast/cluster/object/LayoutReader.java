@@ -100,10 +100,18 @@ final class LayoutReader {
         };
     }
 
-    /** Reads a class of Longhorn, which prefers a zone that has no replica yet. */
+    /**
+     * Reads a class of Longhorn, which prefers a zone that has no replica yet.
+     *
+     * <p>Each call on {@code given} also marks a parameter as understood, even where its result is
+     * not used. {@code take} and {@code require} return an empty text if the parameter is absent or
+     * its value fails the test. {@code take} leaves such a value unknown, and {@code require}
+     * reports it as one that the driver refuses.
+     */
     private static VolumeLayout longhorn(ClassParameters given) {
         given.ignore(HARMLESS_IN_LONGHORN);
         given.requireNotEmpty("numberOfReplicas", "dataLocality");
+        // The layout assumes these values, so a class that states them changes nothing.
         given.take("volumeTopology", Set.of("any"));
         given.take("dataLayout.type", Set.of("replicated"));
         Set<Trait> traits = EnumSet.noneOf(Trait.class);
@@ -140,6 +148,7 @@ final class LayoutReader {
         if (TRUE.contains(given.require("migratable", LayoutReader::isBoolean))) {
             traits.add(Trait.MIGRATABLE);
         }
+        // A count of 0 stands for Longhorn's default.
         int copies =
                 count(
                         given.require(
@@ -195,6 +204,7 @@ final class LayoutReader {
         given.ignore(HARMLESS_IN_MAYASTOR);
         given.require("protocol", "nvmf"::equals);
         given.requireNotEmpty("repl");
+        // Only "false" is modelled. Another value stays unknown.
         given.take("stsAffinityGroup", Set.of("false"));
         given.take("encrypted", Set.of("false"));
         Set<Trait> traits = given.take("thin").equals("true") ? Set.of(Trait.THIN) : Set.of();

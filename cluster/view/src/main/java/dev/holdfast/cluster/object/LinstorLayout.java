@@ -45,17 +45,34 @@ public final class LinstorLayout {
 
     private LinstorLayout() {}
 
-    static VolumeLayout read(Map<String, String> parameters, boolean waits) {
+    /**
+     * Reads the parameters of a class. Each call on {@code given} also marks a parameter as
+     * understood, so it matters even where its result is not used. The layout reports all other
+     * parameters as unknown.
+     *
+     * <ul>
+     *   <li>{@code ignore} accepts any value.
+     *   <li>{@code take} accepts and returns a modelled value. For another value it returns an
+     *       empty text, as for an absent parameter, and the parameter stays unknown.
+     *   <li>{@code require} is like {@code take}, but reports another value as one that the driver
+     *       refuses.
+     * </ul>
+     *
+     * @param waitsForPod whether the class has {@code volumeBindingMode: WaitForFirstConsumer}
+     */
+    static VolumeLayout read(Map<String, String> parameters, boolean waitsForPod) {
         ClassParameters given = new ClassParameters(parameters, LinstorLayout::key);
         given.ignore(HARMLESS);
+        // The layout assumes these values, so a class that states them changes nothing.
         given.take("disklessonremaining", Set.of("false"));
         given.take("DrbdOptions/Net/protocol", Set.of("C"));
         given.take("DrbdOptions/auto-add-quorum-tiebreaker", "true"::equalsIgnoreCase);
         Set<Trait> traits = EnumSet.of(Trait.STRICTLY_APART);
         String quorum =
                 given.take("DrbdOptions/Resource/quorum", Set.of("majority", "off", "disabled"));
-        given.take(
-                "DrbdOptions/auto-quorum", value -> !value.equals("disabled") || !quorum.isEmpty());
+        boolean quorumStated = !quorum.isEmpty();
+        // With auto-quorum disabled, the quorum is known only if the class states it.
+        given.take("DrbdOptions/auto-quorum", value -> quorumStated || !value.equals("disabled"));
         if (quorum.isEmpty() || quorum.equals("majority")) {
             traits.add(Trait.MAJORITY);
         }
@@ -63,7 +80,8 @@ public final class LinstorLayout {
                 given.take(
                         "placementpolicy",
                         Set.of("AutoPlace", "AutoPlaceTopology", "FollowTopology"));
-        if (waits && !policy.equals("AutoPlace")) {
+        // AutoPlace disregards the pod's node. The other policies, and the default, follow it.
+        if (waitsForPod && !policy.equals("AutoPlace")) {
             traits.add(Trait.BESIDE_POD);
         }
         given.require("placementcount", LayoutReader::isCount);
@@ -83,23 +101,23 @@ public final class LinstorLayout {
                                         || value.equals("false")
                                         || (value.length() < 500
                                                 && FROM_SAME.matcher(value).matches()));
-        if (!(remote.isEmpty() || remote.equals("true"))
-                || !(layers.isEmpty() || hasDrbd(layers))) {
+        boolean limitsRemoteAccess = !remote.isEmpty() && !remote.equals("true");
+        boolean lacksDrbd = !layers.isEmpty() && !hasDrbd(layers);
+        if (limitsRemoteAccess || lacksDrbd) {
             traits.add(Trait.ONLY_BESIDE_COPY);
         }
         Matcher rule = FROM_SAME.matcher(remote);
-        Places places =
-                new Places(
-                        labels(given, "replicasondifferent"),
-                        labels(given, "replicasonsame"),
-                        rule.matches()
-                                ? LABEL.matcher(rule.group(1))
-                                        .results()
-                                        .map(MatchResult::group)
-                                        .toList()
-                                : List.of(),
-                        LayoutReader.words(given.take("storagepool", LayoutReader::isShort)),
-                        List.of());
+        List<String> apartBy = labels(given, "replicasondifferent");
+        List<String> togetherBy = labels(given, "replicasonsame");
+        // A node that shares these labels with a copy's node may attach the volume, too.
+        List<String> reachedWithin =
+                rule.matches()
+                        ? LABEL.matcher(rule.group(1)).results().map(MatchResult::group).toList()
+                        : List.of();
+        List<String> storagePools =
+                LayoutReader.words(given.take("storagepool", LayoutReader::isShort));
+        List<String> noDiskTags = List.of();
+        Places places = new Places(apartBy, togetherBy, reachedWithin, storagePools, noDiskTags);
         return LayoutReader.layout(VolumeLayout.LINSTOR, copies, traits, places, given);
     }
 

@@ -74,6 +74,10 @@ public final class ListedFactReader {
                                 root.at("status").at("attached").flag()));
     }
 
+    /**
+     * Reads a CSIStorageCapacity. Without {@code maximumVolumeSize}, the capacity limits the size
+     * of one volume. Without a capacity, the total has no limit.
+     */
     private static Optional<ListedFact> capacity(Field root) {
         long largest =
                 PodRequests.amount(
@@ -107,6 +111,10 @@ public final class ListedFactReader {
                 SharedValues.of(Map.copyOf(most)));
     }
 
+    /**
+     * Reads a claim that kube-scheduler refuses, or whose volume is still smaller than its request.
+     * Empty for other claims.
+     */
     private static Optional<ListedFact> claim(ObjectId id, Field root) {
         boolean lost = root.at("status").at("phase").text().equals("Lost");
         String key = id.namespace() + "/" + id.name();
@@ -158,6 +166,10 @@ public final class ListedFactReader {
                 : Optional.empty();
     }
 
+    /**
+     * Reads a PersistentVolume that is free or released, or whose zones only a label names. A
+     * volume without a phase, as in a manifest, is free unless it names a claim.
+     */
     private static Optional<ListedFact> volume(Field root) {
         Field spec = root.at("spec");
         String phase = root.at("status").at("phase").text();
@@ -167,6 +179,7 @@ public final class ListedFactReader {
         if (phase.equals("Released")) {
             return Optional.of(new ListedFact.ReleasedVolume(Metadata.name(root)));
         }
+        // Kubernetes joins several zones in one label with two underscores.
         return spec.at("nodeAffinity").isPresent()
                 ? Optional.empty()
                 : Stream.of(Domain.ZONE.key(), "failure-domain.beta.kubernetes.io/zone")

@@ -49,8 +49,10 @@ final class LonghornFacts {
                     || !(status.at("storageScheduled").value() instanceof Number)) {
                 return Optional.empty();
             }
-            if (!Objects.equals(spec.at("allowScheduling").value(), false)
-                    && falseCondition(status, "Schedulable").isEmpty()) {
+            boolean closed =
+                    Objects.equals(spec.at("allowScheduling").value(), false)
+                            || falseCondition(status, "Schedulable").isPresent();
+            if (!closed) {
                 disks.add(
                         new ListedFact.ReplicaDisk(
                                 spec.at("tags").textItems(),

@@ -57,7 +57,11 @@ final class NeedsReader {
     private NeedsReader() {}
 
     /**
-     * @param paths where on its node the pod may keep data
+     * Reads the needs of a pod or a pod template. {@code notModelled} lists the rules that may
+     * exclude a node and that a prediction must mention, unless it can check them.
+     *
+     * @param labels the pod's labels, which give the values for {@code matchLabelKeys}
+     * @param paths which hostPath volumes may hold its data; {@code NONE} if it has a claim
      */
     static PodNeeds read(Field pod, Map<String, String> labels, HostPaths paths) {
         Field spec = pod.at("spec");
@@ -68,26 +72,33 @@ final class NeedsReader {
         }
         List<Field> terms = spec.at("affinity").at("podAntiAffinity").at(REQUIRED).items();
         List<PodNeeds.AffinityTerm> apart = terms(terms, labels);
+        // A term is unreadable, or selects namespaces whose pods a view may lack.
         if (apart.size() < terms.size()
                 || apart.stream().anyMatch(term -> term.namespaceSelector().isPresent())) {
             notModelled.add(PodNeeds.APART);
         }
         Set<String> ports = hostPorts(spec);
         if (!ports.isEmpty()) {
+            // Only a view of all pods can tell whether a port is free.
             notModelled.add(PodNeeds.PORTS);
         }
+        Map<String, Long> requests = SharedValues.of(resources.requests());
+        boolean mayPreempt =
+                spec.at("priority").number(0) > 0 || !spec.at("priorityClassName").text().isEmpty();
+        List<PodNeeds.Spread> spread = spread(spec, labels);
+        boolean storesOnNode = paths.outlivePod(spec);
+        // An inline CSI volume is deleted with its pod, too.
+        boolean storesInPod =
+                paths != HostPaths.NONE && (hasVolume(spec, "emptyDir") || hasVolume(spec, "csi"));
         return SharedValues.of(
                 new PodNeeds(
-                        SharedValues.of(resources.requests()),
+                        requests,
                         apart,
                         notModelled,
-                        spec.at("priority").number(0) > 0
-                                || !spec.at("priorityClassName").text().isEmpty(),
-                        spread(spec, labels),
-                        paths.outlivePod(spec),
-                        // An inline CSI volume is deleted with its pod, too.
-                        paths != HostPaths.NONE
-                                && (hasVolume(spec, "emptyDir") || hasVolume(spec, "csi")),
+                        mayPreempt,
+                        spread,
+                        storesOnNode,
+                        storesInPod,
                         hasVolume(spec, "emptyDir"),
                         new PodNeeds.Priority(
                                 spec.at("priority").number(0),
@@ -143,6 +154,9 @@ final class NeedsReader {
         return read.size() == terms.size() ? read : List.of();
     }
 
+    /**
+     * Reads an affinity term or a spread constraint; empty if one of its selectors cannot be read.
+     */
     private static Optional<PodNeeds.AffinityTerm> term(Field term, Map<String, String> labels) {
         Field namespaces = term.at("namespaceSelector");
         return selector(namespaces)

@@ -28,6 +28,9 @@ final class NodeReader {
                                         taint.at("effect").text()))
                         .toList();
         Field ready = Metadata.condition(node, "Ready");
+        // Storage systems and CSINodes tell these, and not the Node.
+        List<String> storageDown = List.of();
+        List<String> driversWithoutDisks = List.of();
         return new NodeState(
                 Metadata.name(node),
                 node.at("metadata").at("labels").texts(),
@@ -37,10 +40,10 @@ final class NodeReader {
                 taints,
                 SharedValues.of(
                         Map.copyOf(PodRequests.amounts(node.at("status").at("allocatable")))),
-                List.of(),
+                storageDown,
                 drained(node.at("metadata").at("annotations")),
                 NodeState.MissingDrivers.NONE,
-                List.of(),
+                driversWithoutDisks,
                 node.at("metadata").at("deletionTimestamp").isPresent());
     }
 

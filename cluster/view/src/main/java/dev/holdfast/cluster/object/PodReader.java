@@ -67,6 +67,10 @@ public final class PodReader {
         long changed = Metadata.seconds(ready.at("lastTransitionTime"));
         long created = Metadata.seconds(metadata.at("creationTimestamp"));
         Map<String, String> labels = SharedValues.of(Map.copyOf(metadata.at("labels").texts()));
+        // Only a dry run makes a pod Ready that is not so in the cluster.
+        boolean simulated = false;
+        // PodState resets this to 0 for a Ready pod.
+        long unreadySince = changed == 0 ? created : changed;
         return new PodState(
                 namespace,
                 name,
@@ -77,9 +81,9 @@ public final class PodReader {
                 node,
                 node.isPresent() ? Optional.empty() : status.at("nominatedNodeName").nonEmptyText(),
                 Metadata.isTrue(ready),
-                false,
+                simulated,
                 Metadata.isTrue(ready) ? changed : 0,
-                changed == 0 ? created : changed,
+                unreadySince,
                 past(pod, ready),
                 created,
                 metadata.at("deletionTimestamp").isPresent(),
@@ -244,6 +248,7 @@ public final class PodReader {
                                         owner.at("name").requiredText())));
             }
         }
+        // A static pod counts as owned by its node, even without an owner reference.
         return metadata.at("annotations").value() instanceof Map<?, ?> all
                         && all.containsKey(MIRROR)
                 ? Optional.of(new PodState.Owner("Node", ""))

@@ -53,6 +53,7 @@ public final class PodRequests {
         Map<String, Long> limits = amounts(container.at("resources").at("limits"));
         Map<String, Long> requests = new HashMap<>(limits);
         requests.putAll(amounts(container.at("resources").at("requests")));
+        // The status has what a running container was given, which differs during a resize.
         for (Field status :
                 pod.at("status")
                         .at(

@@ -94,6 +94,7 @@ final class Quantity {
      * accepts any length and exponent, and to compute with such a number takes minutes.
      */
     private static BigDecimal value(Matcher parts) {
+        // The groups: 1 sign, 2 whole digits, 3 fraction, 4 the exponent's sign, 5 the exponent.
         String all = parts.group(2) + parts.group(3);
         String digits = all.replaceFirst("^0++", "");
         if (digits.isEmpty()) {
@@ -101,6 +102,7 @@ final class Quantity {
         }
         String written = Objects.requireNonNullElse(parts.group(5), "");
         long exponent = written.length() > 9 ? Integer.MAX_VALUE : Long.parseLong("0" + written);
+        // The number is "0." and its digits, times ten to this power.
         long point =
                 parts.group(2).length()
                         - (all.length() - digits.length())

@@ -22,6 +22,10 @@ import java.util.Optional;
 final class StatefulSetReader {
     private StatefulSetReader() {}
 
+    /**
+     * Reads the pod template, and adds the claims that each pod gets: first those of {@code
+     * volumeClaimTemplates}, then those of generic ephemeral volumes.
+     */
     static StatefulSetState read(Field statefulSet) {
         Field spec = statefulSet.at("spec");
         String namespace = Metadata.namespace(statefulSet);
@@ -33,12 +37,14 @@ final class StatefulSetReader {
                         namespace,
                         StatefulSetState.POD,
                         claimTemplates.isEmpty() ? HostPaths.ALL : HostPaths.NONE);
+        // A template with a nodeName makes pods that have no node yet, and can run only there.
         PodState template = read.node().map(read.madeAnew()::namingNode).orElse(read);
         List<PodState.Mount> mounts = new ArrayList<>(template.claims());
         List<String> notModelled = new ArrayList<>(template.needs().notModelled());
         for (Field claim : claimTemplates) {
             String volume = claim.at("metadata").at("name").requiredText();
             Map<String, String> labels = new HashMap<>(claim.at("metadata").at("labels").texts());
+            // The controller adds the selector's labels to each claim.
             labels.putAll(spec.at("selector").at("matchLabels").texts());
             // A template takes the place of a volume of its name.
             mounts.removeIf(mount -> mount.volume().equals(volume));
@@ -46,7 +52,7 @@ final class StatefulSetReader {
             claims.add(
                     ClaimReader.made(
                             namespace, volume + "-" + StatefulSetState.POD, labels, claim, false));
-            bindsToExistingOnly(claim.at("spec"), volume, notModelled);
+            noteIfBindsToExistingOnly(claim.at("spec"), volume, notModelled);
         }
         for (Field volume : spec.at("template").at("spec").at("volumes").items()) {
             Field claim = volume.at("ephemeral").at("volumeClaimTemplate");
@@ -56,7 +62,7 @@ final class StatefulSetReader {
                 claims.add(
                         ClaimReader.made(
                                 namespace, StatefulSetState.POD + "-" + name, labels, claim, true));
-                bindsToExistingOnly(claim.at("spec"), name, notModelled);
+                noteIfBindsToExistingOnly(claim.at("spec"), name, notModelled);
             }
         }
         return new StatefulSetState(
@@ -76,6 +82,7 @@ final class StatefulSetReader {
                                     needs.mayPreempt(),
                                     needs.spread(),
                                     needs.storesOnNode(),
+                                    // A pod with a claim is taken to keep its data there.
                                     needs.storesInPod() && mounts.isEmpty(),
                                     needs.emptyDir(),
                                     needs.priority(),
@@ -120,7 +127,8 @@ final class StatefulSetReader {
      * Notes a claim template as not modelled if its claims can only bind to existing
      * PersistentVolumes. Nobody can tell which of them a claim gets.
      */
-    private static void bindsToExistingOnly(Field spec, String volume, List<String> notModelled) {
+    private static void noteIfBindsToExistingOnly(
+            Field spec, String volume, List<String> notModelled) {
         boolean noClass =
                 spec.at("storageClassName").isPresent()
                         && spec.at("storageClassName").text().isEmpty();

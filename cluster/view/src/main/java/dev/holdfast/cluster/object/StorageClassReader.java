@@ -37,21 +37,23 @@ final class StorageClassReader {
                 !storageClass.at("provisioner").text().equals(StorageClassState.NO_PROVISIONER);
         Field annotations = storageClass.at("metadata").at("annotations");
         String provisioner = storageClass.at("provisioner").text();
-        boolean waits = storageClass.at("volumeBindingMode").text().equals("WaitForFirstConsumer");
+        boolean waitsForPod =
+                storageClass.at("volumeBindingMode").text().equals("WaitForFirstConsumer");
         Map<String, String> parameters = parameters(storageClass.at("parameters"));
         return new StorageClassState(
                 Metadata.name(storageClass),
+                // allowedTopologies limits only the volumes that the class provisions.
                 makesVolumes
                         ? new NodeAffinity(
                                 storageClass.at("allowedTopologies").items().stream()
                                         .map(StorageClassReader::term)
                                         .toList())
                         : NodeAffinity.ANYWHERE,
-                !waits,
+                !waitsForPod,
                 DEFAULT.stream().anyMatch(key -> annotations.at(key).text().equals("true")),
                 annotations.at(WellKnown.STORED).text(),
                 provisioner,
-                LayoutReader.read(provisioner, parameters, waits),
+                LayoutReader.read(provisioner, parameters, waitsForPod),
                 Metadata.seconds(storageClass.at("metadata").at("creationTimestamp")),
                 new StorageClassState.Terms(
                         parameters,

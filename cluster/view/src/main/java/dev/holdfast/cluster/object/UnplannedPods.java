@@ -69,6 +69,7 @@ public final class UnplannedPods {
      */
     public static Optional<PodState> guess(ObjectId id, Map<?, ?> object) {
         @Nullable Object spec = object.get("spec");
+        // A custom resource's group must have a dot, which apps and batch lack.
         boolean custom = id.group().contains(".");
         boolean claims =
                 mentions(spec, CLAIMS)
@@ -81,9 +82,11 @@ public final class UnplannedPods {
                                 || !requests(new Field(spec, null, "spec")).isEmpty()
                                 || (spec instanceof Map<?, ?> fields
                                         && OF_PODS.stream().anyMatch(fields::containsKey)));
-        if (WITHOUT_PODS.matcher(id.kind()).matches()
-                || isBackup(id)
-                || !(claims || ofOperator || mentions(spec, Set.of("containers")))) {
+        if (WITHOUT_PODS.matcher(id.kind()).matches() || isBackup(id)) {
+            return Optional.empty();
+        }
+        boolean makesPods = claims || ofOperator || mentions(spec, Set.of("containers"));
+        if (!makesPods) {
             return Optional.empty();
         }
         PodState bare =

@@ -51,6 +51,7 @@ final class VolumeReader {
         return new PersistentVolume(
                 Metadata.name(volume),
                 driver,
+                // A built-in plug-in's driver name is also the name of its field in the spec.
                 spec.at("csi").isPresent()
                         ? spec.at("csi").at("volumeHandle").text()
                         : spec.at(driver).at("volumeID").text(),

@@ -84,6 +84,7 @@ public final class WorkloadManifest {
             throw new MalformedObjectException(containers.path(), "is needed");
         }
         Field selector = root.at("spec").at("selector");
+        // The API server refuses a selector that is malformed or misses the template.
         if (id.group().equals("apps")
                 && selector.isPresent()
                 && NeedsReader.selector(selector)
@@ -147,6 +148,8 @@ public final class WorkloadManifest {
                                         Comparator.comparing((PodState pod) -> !pod.ready())
                                                 .thenComparing(PodState::name))
                                 .toList();
+        // A DaemonSet's pods depend on the nodes, so the result has one pod that stands for any
+        // node, and lists all running pods as leaving.
         if (id.kind().equals("DaemonSet")) {
             return Optional.of(
                             new PlannedWorkload(
@@ -164,12 +167,14 @@ public final class WorkloadManifest {
         if (count > most || (count > 1 && (long) count * made.claims().size() > MOST_MOUNTS)) {
             return Optional.empty();
         }
+        // Pods that match the template stay, Ready ones first. New pods fill up the count.
         List<PodState> pods =
                 running.stream()
                         .filter(pod -> isCurrent(view, pod))
                         .limit(count)
                         .collect(Collectors.toCollection(ArrayList::new));
         List<PodState> leaving = running.stream().filter(pod -> !pods.contains(pod)).toList();
+        // Only an update that replaces every pod, while one is Ready, must start a new pod first.
         boolean surges =
                 pods.isEmpty()
                         && count > 0
@@ -224,16 +229,25 @@ public final class WorkloadManifest {
         PodState made = pod(pod.name(), hash(pod));
         List<String> images =
                 pod.software().containers().stream().map(Software.Container::image).toList();
+        // Admission may have added to the pod, so it may have more than the template.
         return pod.needs().resources().mayComeFrom(made.needs().resources())
-                && !(pod.differsFrom(made)
-                        && pod.differsFrom(PodAdmission.withNamespaceSelector(view, made)))
+                && isPlacedLike(view, pod, made)
                 && pod.claims().containsAll(made.claims())
                 && pod.labels().keySet().containsAll(made.labels().keySet())
-                && !(pod.isPending() && !pod.needs().equals(made.needs()))
+                && (!pod.isPending() || pod.needs().equals(made.needs()))
                 && (images.isEmpty()
                         || made.software().containers().stream()
                                 .map(Software.Container::image)
                                 .allMatch(images::contains));
+    }
+
+    /**
+     * Whether a pod needs the same place as a new one, with or without its namespace's node
+     * selector.
+     */
+    private static boolean isPlacedLike(ClusterView view, PodState pod, PodState made) {
+        return !pod.differsFrom(made)
+                || !pod.differsFrom(PodAdmission.withNamespaceSelector(view, made));
     }
 
     /**
@@ -255,6 +269,10 @@ public final class WorkloadManifest {
                 && share(strategy.at("rollingUpdate").at("maxSurge"), count) > 0;
     }
 
+    /**
+     * Returns {@code maxSurge} or {@code maxUnavailable} as a number of pods, not rounded.
+     * Kubernetes rounds the first up and the second down, and defaults both to 25%.
+     */
     private static double share(Field field, int count) {
         String text = Objects.toString(field.value(), "25%");
         if (!text.matches("[0-9]{1,9}%?")) {
@@ -315,6 +333,7 @@ public final class WorkloadManifest {
                                             read.claims().isEmpty() ? paths : HostPaths.NONE);
                             pod.software = SoftwareReader.read(template);
                         });
+        // A template with a nodeName makes pods that can run only on that node.
         return read.node().map(made::namingNode).orElse(made);
     }
 

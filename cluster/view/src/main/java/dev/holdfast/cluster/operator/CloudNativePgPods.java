@@ -28,6 +28,10 @@ final class CloudNativePgPods {
 
     private CloudNativePgPods() {}
 
+    /**
+     * Records the instances that a Cluster asks for in the plan. {@code unknown} notes a setting
+     * whose effect the plan cannot predict.
+     */
     static void reconcile(Map<?, ?> resource, OperatorPlan reconciler) {
         Field cluster = Field.root(resource);
         String name = reconciler.name();

@@ -32,11 +32,16 @@ final class EckPods {
 
     private EckPods() {}
 
+    /**
+     * Records each nodeSet in the plan, and scales to zero the StatefulSets that are no longer
+     * listed. The result is noted as unknown if no master remains, or no node takes over a role of
+     * a removed one.
+     */
     static void reconcile(Map<?, ?> resource, OperatorPlan reconciler) {
         Map<String, String> all = Map.of(PREFIX + "cluster-name", reconciler.name());
         Set<String> removed = new TreeSet<>();
         reconciler.pods(all).forEach(pod -> pod.owner().ifPresent(its -> removed.add(its.name())));
-        Set<String> served = new TreeSet<>();
+        Set<String> rolesLeft = new TreeSet<>();
         for (Field nodeSet : Field.root(resource).at("spec").at("nodeSets").items()) {
             String name = reconciler.name() + "-es-" + nodeSet.at("name").requiredText();
             int count = reconciler.count(nodeSet.at("count"), 0);
@@ -47,17 +52,17 @@ final class EckPods {
             removed.remove(name);
             pool(reconciler, name, all, count, pod);
             if (count > 0) {
-                served.addAll(duties(pod.labels()));
+                rolesLeft.addAll(duties(pod.labels()));
             }
         }
         removed.forEach(name -> pool(reconciler, name, all, 0, new PodTemplate()));
-        if (!served.contains("master")) {
+        if (!rolesLeft.contains("master")) {
             reconciler.unknown("no node would have the role master");
         }
         for (PodState pod : reconciler.leaving()) {
             reconciler.assume("ECK moves the shards off a node before it removes the node.");
             duties(pod.labels()).stream()
-                    .filter(duty -> !served.contains(duty))
+                    .filter(duty -> !rolesLeft.contains(duty))
                     .forEach(duty -> reconciler.unknown("no node would have the role " + duty));
         }
     }
@@ -115,6 +120,7 @@ final class EckPods {
         for (Field claim : nodeSet.at("volumeClaimTemplates").items()) {
             claim(pod, claim.at("metadata").at("name").requiredText(), claim.at("spec"));
         }
+        // ECK adds its default claim, unless the nodeSet has claims or its own data volume.
         if (pod.claims().isEmpty()
                 && given.at("spec").at("volumes").items().stream()
                         .noneMatch(volume -> volume.at("name").text().equals(DATA))) {
@@ -181,6 +187,7 @@ final class EckPods {
         Map<String, Boolean> roles = new HashMap<>();
         for (String role : List.of("master", "data", "ingest", "ml", "voting_only")) {
             Field flag = setting(config, role);
+            // An absent flag is true, except for voting_only.
             boolean older =
                     flag.isPresent()
                             ? String.valueOf(flag.value()).equals("true")

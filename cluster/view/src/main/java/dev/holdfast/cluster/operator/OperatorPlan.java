@@ -128,6 +128,7 @@ final class OperatorPlan {
             SortedMap<Integer, PodState> running,
             Collection<Integer> wanted,
             PodTemplate template) {
+        // Each pod counts as one object, plus one for each claim and for every ten volumes.
         if (changes.size()
                         + wanted.size()
                                 * (1L
@@ -139,6 +140,7 @@ final class OperatorPlan {
         owners.add(owner.name());
         include(running.values());
         @Nullable StatefulSetState statefulSet = view.owner(database.namespace(), owner.name());
+        // Where the owner is a StatefulSet of the cluster, its size and labels change too.
         if (statefulSet != null) {
             Map<String, String> labels = new HashMap<>(statefulSet.templateLabels());
             labels.putAll(template.labels());
@@ -157,9 +159,11 @@ final class OperatorPlan {
             PodState made = pod(owner, owner.name() + "-" + number, template);
             @Nullable PodState now = running.get(number);
             if (now == null) {
-                template.claims().forEach(claim -> make(claim, made.name()));
+                template.claims().forEach(claim -> addClaim(claim, made.name()));
                 changes.add(new Change.PodPut(made));
             } else {
+                // A running pod gets the new labels, and is recreated only if it needs another
+                // place.
                 Map<String, String> labels = new HashMap<>(now.labels());
                 labels.putAll(made.labels());
                 PodState kept = now.differsFrom(made) ? recreated(now, made) : now;
@@ -184,7 +188,8 @@ final class OperatorPlan {
         });
     }
 
-    private void make(PodTemplate.Claim claim, String pod) {
+    /** Adds a pod's claim to the changes, unless the cluster has that claim. */
+    private void addClaim(PodTemplate.Claim claim, String pod) {
         String name = claim.name().apply(pod);
         if (view.claim(database.namespace(), name) != null) {
             return;
@@ -210,6 +215,10 @@ final class OperatorPlan {
                                         PodRequests.amount(claim.size()), false, false))));
     }
 
+    /**
+     * Builds a pod as plain maps, and reads it like a real one. A claim replaces the template's
+     * volume of the same name.
+     */
     private PodState pod(PodState.Owner owner, String name, PodTemplate template) {
         List<Object> volumes = new ArrayList<>();
         for (Field volume : template.spec().at("volumes").items()) {

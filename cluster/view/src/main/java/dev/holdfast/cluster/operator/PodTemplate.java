@@ -127,6 +127,7 @@ final class PodTemplate {
                         .at("nodeSelectorTerms")
                         .items();
         List<Object> terms = new ArrayList<>();
+        // A node needs to match only one term, so each term gets the requirement.
         for (Field term : given.isEmpty() ? List.of(Field.root(Map.of())) : given) {
             List<Object> expressions = items(term.at("matchExpressions"));
             expressions.add(needed);

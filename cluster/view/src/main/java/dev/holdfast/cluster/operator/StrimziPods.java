@@ -99,6 +99,7 @@ final class StrimziPods {
         return new ObjectId(id.group(), "Kafka", id.namespace(), name);
     }
 
+    /** Returns a pod's name without its node ID, which is {@code KAFKA-POOL}. */
     private static String stem(PodState pod) {
         return pod.name().substring(0, Math.max(0, pod.name().lastIndexOf('-')));
     }
@@ -107,6 +108,10 @@ final class StrimziPods {
         return Map.of(CLUSTER, name, NAME, name + "-" + component);
     }
 
+    /**
+     * Records the pods of each node pool and of ZooKeeper in the plan. All running pods count as
+     * members, also those of pools that are not in the files.
+     */
     void reconcile() {
         reconciler.include(nodes);
         reconciler.include(reconciler.pods(selector("zookeeper")));
@@ -116,6 +121,7 @@ final class StrimziPods {
                             .formatted(name));
         }
         Field kafka = spec.at("kafka");
+        // Without node pools, all pods are called NAME-kafka-ID, as if of one pool "kafka".
         boolean pooled =
                 !pools.isEmpty()
                         || nodes.stream().anyMatch(pod -> !stem(pod).equals(stem("kafka")));
@@ -154,9 +160,10 @@ final class StrimziPods {
                                 !Objects.equals(
                                         spec.at("kafka").at(field).value(),
                                         specNow.at("kafka").at(field).value()));
-        if (nodes.isEmpty()
-                ? pools.isEmpty()
-                : changed && nodes.stream().anyMatch(pod -> !given.contains(stem(pod)))) {
+        boolean newWithoutPools = nodes.isEmpty() && pools.isEmpty();
+        boolean changesOtherPools =
+                changed && nodes.stream().anyMatch(pod -> !given.contains(stem(pod)));
+        if (newWithoutPools || changesOtherPools) {
             reconciler.unknown(
                     "the pods of Kafka %s depend on KafkaNodePools that are not in the files; give them, too"
                             .formatted(name));
@@ -173,6 +180,11 @@ final class StrimziPods {
         }
     }
 
+    /**
+     * Records the pods of one pool in the plan.
+     *
+     * @param own the pool's spec, or {@code spec.kafka} of a Kafka without pools
+     */
     private void nodePool(String pool, Field own, List<String> roles) {
         Field kafka = spec.at("kafka");
         SortedMap<Integer, PodState> running = reconciler.numbered(stem(pool), selector("kafka"));
@@ -187,13 +199,14 @@ final class StrimziPods {
         pod.labels().put("strimzi.io/pool-name", pool);
         pod.labels().put(BROKER, String.valueOf(roles.contains("broker")));
         pod.labels().put(CONTROLLER, String.valueOf(controller));
+        // With rack awareness, a broker runs only on a Kubernetes node that has the rack label.
         kafka.at("rack")
                 .at("topologyKey")
                 .nonEmptyText()
                 .filter(_ -> roles.contains("broker"))
                 .ifPresent(key -> pod.requireNodeLabel(key, List.of()));
-        long voters = running.values().stream().filter(one -> is(one, CONTROLLER)).count();
-        if (voters != (controller ? ids.size() : 0)
+        long controllersNow = running.values().stream().filter(one -> is(one, CONTROLLER)).count();
+        if (controllersNow != (controller ? ids.size() : 0)
                 && nodes.stream().anyMatch(one -> is(one, CONTROLLER))) {
             reconciler.unknown(
                     "pool %s would get other controllers, and Strimzi may not change the quorum of a running Kafka"

@@ -36,10 +36,12 @@ final class AwaitedBody extends FilterInputStream {
     public int read(byte[] into, int offset, int length) throws IOException {
         long start = System.nanoTime();
         CompletableFuture<Boolean> done = new CompletableFuture<>();
+        // If this read outlasts the time left, giveUp closes the stream, which ends the read.
         var _ = done.orTimeout(nanosLeft, TimeUnit.NANOSECONDS).exceptionally(this::giveUp);
         try {
             return in.read(into, offset, length);
         } catch (IOException e) {
+            // A timeout stays the failure, since closing the stream caused this exception.
             failure = failure().orElse(Objects.requireNonNullElse(e.getCause(), e));
             throw e;
         } finally {

@@ -56,6 +56,7 @@ final class EventStream implements Runnable {
                 } finally {
                     open = null;
                 }
+                // A stream that ended normally counts too, so each new connection waits a little.
                 failures++;
                 Thread.sleep(backoff.after(failures));
             } catch (InterruptedException _) {
@@ -69,7 +70,7 @@ final class EventStream implements Runnable {
         byte[] buffer = new byte[4096];
         boolean any = false;
         boolean startOfLine = true;
-        boolean event = false;
+        boolean hasField = false;
         ByteArrayOutputStream lines = new ByteArrayOutputStream();
         while (true) {
             int read = stream.read(buffer);
@@ -84,9 +85,10 @@ final class EventStream implements Runnable {
                     lines.write(b);
                 }
                 if (b == '\n') {
-                    if (startOfLine && event) {
+                    // An empty line ends an event.
+                    if (startOfLine && hasField) {
                         happened.accept(data(lines.toString(StandardCharsets.UTF_8)));
-                        event = false;
+                        hasField = false;
                     }
                     if (startOfLine) {
                         lines.reset();
@@ -94,7 +96,7 @@ final class EventStream implements Runnable {
                     startOfLine = true;
                 } else if (b != '\r') {
                     // A line that begins with a colon is a comment, which keeps the stream alive.
-                    event |= startOfLine && b != ':';
+                    hasField |= startOfLine && b != ':';
                     startOfLine = false;
                 }
             }

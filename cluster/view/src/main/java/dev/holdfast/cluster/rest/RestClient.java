@@ -40,7 +40,7 @@ final class RestClient implements AutoCloseable {
     private final RestEndpoint endpoint;
     private final Optional<String> serverName;
     private @Nullable HttpClient client;
-    private Map<Path, FileTime> read = Map.of();
+    private Map<Path, FileTime> tlsFileTimes = Map.of();
 
     RestClient(RestEndpoint endpoint) {
         this(endpoint, Optional.empty());
@@ -91,6 +91,11 @@ final class RestClient implements AutoCloseable {
         return ask(uri(path, ""), Optional.empty(), DocumentReader::value);
     }
 
+    /**
+     * Sends a request and parses its body. The headers and the body share one time limit.
+     *
+     * @param posted the body of a POST; empty for a GET
+     */
     private Object ask(URI uri, Optional<String> posted, BodyReader reader)
             throws IOException, InterruptedException {
         String name = (posted.isPresent() ? "POST " : "GET ") + uri;
@@ -117,6 +122,7 @@ final class RestClient implements AutoCloseable {
             }
             return value;
         } catch (IOException e) {
+            // If the body broke off, that is the cause to report, and not the parser's error.
             throw body.failure().<IOException>map(cause -> failed(name, cause)).orElse(e);
         }
     }
@@ -210,7 +216,7 @@ final class RestClient implements AutoCloseable {
                 now.put(file, Files.getLastModifiedTime(file));
             }
         }
-        if (client == null || !now.equals(read)) {
+        if (client == null || !now.equals(tlsFileTimes)) {
             HttpClient.Builder builder =
                     HttpClient.newBuilder()
                             .version(HttpClient.Version.HTTP_1_1)
@@ -226,7 +232,7 @@ final class RestClient implements AutoCloseable {
             }
             close();
             client = builder.build();
-            read = now;
+            tlsFileTimes = now;
         }
         return client;
     }

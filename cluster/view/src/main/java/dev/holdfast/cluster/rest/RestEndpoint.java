@@ -74,6 +74,7 @@ public record RestEndpoint(
 
     /** The namespace of the server, if its address is that of a Service. */
     public Optional<String> namespace() {
+        // A Service's host is NAME.NAMESPACE, or begins with NAME.NAMESPACE.svc.
         String[] parts = url.getHost().split("\\.", -1);
         return parts.length == 2 || (parts.length > 2 && parts[2].equals("svc"))
                 ? Optional.of(parts[1])

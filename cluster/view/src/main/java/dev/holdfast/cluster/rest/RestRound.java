@@ -80,9 +80,14 @@ public final class RestRound {
                 if (!request.onlyCommands()) {
                     throw e;
                 }
-                if (!(e instanceof RestFailure failure && NOT_OFFERED.contains(failure.status()))) {
-                    answers.put(request.name(), Map.of(RestRequests.FAILED, true));
+                // A request that the server does not offer is left out. Any other failure is
+                // recorded.
+                boolean notOffered =
+                        e instanceof RestFailure failure && NOT_OFFERED.contains(failure.status());
+                if (notOffered) {
+                    continue;
                 }
+                answers.put(request.name(), Map.of(RestRequests.FAILED, true));
             }
         }
         return answers;
@@ -114,8 +119,10 @@ public final class RestRound {
                             reader.accept(id, object);
                             return Map.of();
                         };
+                // This passes each object to kept, which reports its facts and keeps only its id.
                 var _ = all(request);
             } else {
+                // An answer for a join is still to come, so these objects are read after the loop.
                 kept = (_, object) -> request.trimmed(object);
                 answers.put(request.name(), all(request));
             }
@@ -231,6 +238,7 @@ public final class RestRound {
             RestRequests.Paging paging,
             Map<String, Map<?, ?>> objects)
             throws IOException, InterruptedException {
+        // A page is addressed by a token from the page before, or else by an offset.
         String start = paging.next().isPresent() ? "" : "0";
         String last = "";
         for (int page = 0; page < MAX_PAGES; page++) {
@@ -282,6 +290,7 @@ public final class RestRound {
         if (paging.next().isPresent()) {
             return paging.next().get().text(answer);
         }
+        // After a full page, the next begins with its last object, so that check can compare.
         return items == paging.size() ? String.valueOf(objects - 1) : "";
     }
 
@@ -304,6 +313,7 @@ public final class RestRound {
         try {
             SequencedMap<String, Map<?, ?>> objects = new LinkedHashMap<>();
             Object rest = client.ask(request, query, item -> request.add(item, objects, kept));
+            // The items that the client could not pass on as they arrived are still in the answer.
             request.objects(rest).values().forEach(item -> request.add(item, objects, kept));
             return new Page(objects, rest);
         } catch (IllegalArgumentException e) {

@@ -55,7 +55,7 @@ public final class RestSource implements AutoCloseable {
     private final Listener listener;
     private final RestClient client;
     private final Backoff backoff;
-    private final Semaphore happened = new Semaphore(0);
+    private final Semaphore earlyRound = new Semaphore(0);
     private final List<EventStream> events = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private final ToldFacts told = new ToldFacts();
@@ -80,7 +80,7 @@ public final class RestSource implements AutoCloseable {
                         oneVolume.flatMap(RestRequests.OneVolume::parameter).isPresent()
                                 ? AT_ONCE
                                 : 1,
-                        happened::release);
+                        earlyRound::release);
         Duration poll = endpoint.timing().poll();
         this.backoff =
                 new Backoff(
@@ -156,7 +156,7 @@ public final class RestSource implements AutoCloseable {
                 .flatMap(RestRequests.OneVolume::event)
                 .flatMap(path -> parsed(data).map(path::text))
                 .filter(name -> !name.isEmpty())
-                .ifPresentOrElse(reads::soon, happened::release);
+                .ifPresentOrElse(reads::soon, earlyRound::release);
     }
 
     private static Optional<Object> parsed(String data) {
@@ -170,10 +170,14 @@ public final class RestSource implements AutoCloseable {
         }
     }
 
+    /**
+     * Reads some volumes, and passes their changes to the listener. Their copies are joined with
+     * the answers of the last round, so without a successful round this only asks for an early one.
+     */
     private void readVolumes(Set<String> names, Runnable done)
             throws IOException, InterruptedException {
         if (!answered || problem != null) {
-            happened.release();
+            earlyRound.release();
             done.run();
             return;
         }
@@ -194,7 +198,7 @@ public final class RestSource implements AutoCloseable {
         int failures = 0;
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                failures = asked() ? 0 : failures + 1;
+                failures = pollOnce() ? 0 : failures + 1;
                 events.forEach(stream ->
                         stream.endIfSilent(endpoint.timing().poll().multipliedBy(SILENT_ROUNDS)));
                 pause(failures);
@@ -204,7 +208,8 @@ public final class RestSource implements AutoCloseable {
         }
     }
 
-    private boolean asked() throws InterruptedException {
+    /** Makes one round, passes its changes to the listener, and returns whether it succeeded. */
+    private boolean pollOnce() throws InterruptedException {
         try {
             long start = System.nanoTime();
             Map<ObjectId, List<StorageFact>> facts = new HashMap<>();
@@ -217,6 +222,8 @@ public final class RestSource implements AutoCloseable {
                             });
             synchronized (told) {
                 linked = answers;
+                // Where a newer read of one volume disagrees with the round, that volume is read
+                // again.
                 listener.answered(this, told.round(facts, start, reads::soon), System.nanoTime());
             }
             problem = null;
@@ -246,10 +253,10 @@ public final class RestSource implements AutoCloseable {
             return;
         }
         Duration poll = endpoint.timing().poll();
-        if (happened.tryAcquire(poll.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (earlyRound.tryAcquire(poll.toMillis(), TimeUnit.MILLISECONDS)) {
             // One round for the many events of one thing that happened.
             Thread.sleep(poll.compareTo(SECOND.multipliedBy(10)) < 0 ? poll.dividedBy(10) : SECOND);
-            happened.drainPermits();
+            earlyRound.drainPermits();
         }
     }
 

@@ -38,6 +38,7 @@ final class ToldFacts {
     Map<ObjectId, List<StorageFact>> round(
             Map<ObjectId, List<StorageFact>> facts, long asked, Consumer<String> doubtful) {
         roundAsked = asked;
+        // Only the reads that were requested after the start of this round win over it.
         readAlone.values().removeIf(at -> at - asked < 0);
         Map<ObjectId, List<StorageFact>> changed = differences(told.keySet(), facts);
         for (ObjectId id : List.copyOf(changed.keySet())) {
@@ -61,6 +62,7 @@ final class ToldFacts {
         for (ObjectId id : facts.keySet()) {
             ObjectId volume = volumeOf(id);
             readAlone.put(volume, asked);
+            // The known objects of this volume: all ids that begin with its name and a slash.
             before.addAll(
                     told.subMap(
                                     named(id, volume.name() + '/'),
@@ -102,6 +104,7 @@ final class ToldFacts {
      * so that they are not in memory twice.
      */
     void share(ObjectId id, List<StorageFact> said, Map<ObjectId, List<StorageFact>> facts) {
+        // Unlike get, floorEntry also returns the remembered instance of the key.
         var known = told.floorEntry(id);
         if (known != null && known.getKey().equals(id) && known.getValue().equals(said)) {
             facts.put(known.getKey(), known.getValue());

@@ -61,6 +61,7 @@ final class VolumeReads implements Runnable {
     synchronized CompletableFuture<?> now(String volume) {
         soon(volume);
         urgent.release();
+        // The volume is missing if the queue overflowed, and a round replaces the reads.
         return wanted.getOrDefault(volume, CompletableFuture.completedFuture(null));
     }
 
@@ -90,6 +91,7 @@ final class VolumeReads implements Runnable {
         try {
             while (true) {
                 any.acquire();
+                // Waits for more volumes to gather, unless a pod needs one now.
                 var _ = urgent.tryAcquire(GATHER.toMillis(), TimeUnit.MILLISECONDS);
                 for (var next = next(); !next.isEmpty(); next = next()) {
                     read(next);

@@ -43,12 +43,15 @@ public final class AffinityCopies {
     public static Copies of(PersistentVolume volume) {
         String driver = volume.driver();
         NamedPlaces places = NamedPlaces.of(volume.affinity());
+        // The data is where the affinity says if that is one node; one zone, unless the disk is on
+        // some node in it; the zones of a replicating disk; or one data centre.
         if (places.isOne(Kind.Nodes)
                 || (places.isOne(Kind.Zones) && !VolumeState.isOnANode(driver))
                 || (places.kind() == Kind.Zones && REPLICATING.contains(driver))
                 || (ONE_DATA_CENTRE.contains(driver) && volume.affinity().terms().size() == 1)) {
             return new Copies.FromAffinity();
         }
+        // In both results, false says that no storage system is known to keep copies on nodes.
         if (VolumeState.isCloudService(driver)) {
             return new Copies.Unknown(
                     "driver %s keeps nothing on a node, and nothing says whether its data outlives a zone"

@@ -116,6 +116,8 @@ public final class CopyIndex {
         } else {
             facts.put(id, List.copyOf(said));
         }
+        // A missing disk or volume counts as gone only while some disk or object is known. So
+        // the first one to come and the last one to go affect every volume.
         if (noDisks != disksByNode.isEmpty() || noObjects != facts.isEmpty()) {
             keys.addAll(allKeys());
         }
@@ -229,6 +231,7 @@ public final class CopyIndex {
     public Set<String> persistentVolumes(String key) {
         Set<String> names = new HashSet<>(volumesByKey.getOrDefault(key, Set.of()));
         for (StorageFact.VolumeOf volume : wanted.getOrDefault(key, new TreeMap<>()).values()) {
+            // An alias does not count if it is another volume's key.
             if (!volume.alias().isEmpty() && !wanted.containsKey(volume.alias())) {
                 names.addAll(volumesByKey.getOrDefault(volume.alias(), Set.of()));
             }
@@ -274,6 +277,7 @@ public final class CopyIndex {
             return kept;
         }
         if (!lists(key)) {
+            // If the storage system has no objects at all, a missing volume proves nothing.
             return facts.isEmpty() ? kept : VolumeRetention.NOT_IN_STORAGE;
         }
         return reading(volume, key).isBeingDeleted() ? VolumeRetention.BEING_DELETED : kept;

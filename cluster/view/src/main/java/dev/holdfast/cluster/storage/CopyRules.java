@@ -158,6 +158,7 @@ public record CopyRules(
      */
     ListedCopy read(Object item, List<?> siblings) {
         StateRule rule = ruleOf(item);
+        // Items that work only together are current only if all of them are.
         if (rule.state == Copy.State.Current && together.orElse(false)) {
             rule =
                     siblings.stream()
@@ -194,6 +195,10 @@ public record CopyRules(
         return ProfileCondition.any(moving, item) ? Copy.State.Moving : Copy.State.Current;
     }
 
+    /**
+     * Reads what tells a copy from an earlier one on its node: the hash of its id, and the end of
+     * its last rebuild.
+     */
     private Copy.Past past(Object item) {
         return id.isEmpty() && filled.isEmpty()
                 ? Copy.Past.UNKNOWN
@@ -237,6 +242,7 @@ public record CopyRules(
             var all = ExtendedObject.itemsOf(items.read(copy));
             Predicate<Object> isSplit = peer -> ProfileCondition.any(split, peer);
             Predicate<Object> isDown = isSplit.or(peer -> ProfileCondition.any(cutOff, peer));
+            // A peer counts as connected only if the copy states how that connection is.
             Predicate<Object> isStated =
                     peer -> cutOff.stream().anyMatch(test -> test.path().read(peer) != null);
             return new ListedCopy.Links(

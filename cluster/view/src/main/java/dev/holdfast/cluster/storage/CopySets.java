@@ -35,6 +35,7 @@ public record CopySets(ValuePath sets, ValuePath members, ValuePath parts, Value
     List<Map<Object, Object>> items(Object object) {
         List<Set<String>> holding = lists(sets.read(object), members);
         List<Set<String>> serving = lists(parts.read(object), current);
+        // The current nodes are known only if each set has a part, and each part names some.
         boolean known =
                 !serving.isEmpty()
                         && serving.size() >= holding.size()

@@ -120,6 +120,7 @@ public record NodeRules(
                                                             CopyRules.StateRule.first(states, disk)
                                                                     .map(CopyRules.StateRule::state)
                                                                     .orElse(Copy.State.Current),
+                                                    // Two disks with one id and different states.
                                                     (one, other) ->
                                                             one == other
                                                                     ? one
@@ -173,6 +174,7 @@ public record NodeRules(
         List<Map<Object, Object>> all =
                 disks.map(rules -> ExtendedObject.itemsOf(rules.items.read(object)))
                         .orElse(List.of());
+        // The rules for room apply only to a node that lists disks.
         Optional<Room> room = disks.flatMap(Disks::room).filter(_ -> !all.isEmpty());
         List<Map<Object, Object>> open = room.map(its -> its.open(object, all)).orElse(all);
         String name = node.text(object);
@@ -180,9 +182,12 @@ public record NodeRules(
             return Optional.of(
                     new StorageFact.Closed(profile, name, NodeClosure.OFF, 0, List.of()));
         }
-        if (disks.flatMap(rules -> rules.of(object))
-                .filter(states -> !states.containsValue(Copy.State.Current))
-                .isPresent()) {
+        boolean noDiskReady =
+                disks.flatMap(rules -> rules.of(object))
+                        .filter(states -> !states.containsValue(Copy.State.Current))
+                        .isPresent();
+        if (noDiskReady) {
+            // Names the disks that must be added anew. "@key" is a disk's key in the map of disks.
             List<String> changed =
                     all.stream()
                             .filter(disk ->

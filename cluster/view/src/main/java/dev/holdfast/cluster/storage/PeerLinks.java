@@ -39,10 +39,15 @@ final class PeerLinks {
                 && (one.copy().serves() || one.copy().state() == Copy.State.TieBreaker);
     }
 
-    /** Returns a copy with its state and its vote corrected by its connections. */
+    /**
+     * Returns a copy with its state and its vote corrected by its connections. {@code as} sets the
+     * state, and {@code with} the standing: whether the copy votes, or may have writes that the
+     * others lack.
+     */
     Copy judge(ListedCopy one) {
         Copy copy = one.copy();
         if (!copy.hasData()) {
+            // A tie-breaker loses its vote when it is cut off from a current copy.
             return current.stream().anyMatch(other -> areCutOff(one, other))
                     ? copy.as(Copy.State.TieBreaker).with(Copy.Standing.NO_VOTE)
                     : copy;
@@ -50,6 +55,7 @@ final class PeerLinks {
         if (current.contains(one)) {
             return losesVote(one) ? copy.with(Copy.Standing.NO_VOTE) : copy;
         }
+        // It calls itself current and may lack writes, or its state is unknown anyway.
         if (copy.serves() || copy.state() == Copy.State.Unknown) {
             return copy.as(Copy.State.Unknown)
                     .with(mayBeAhead(one) ? Copy.Standing.MAY_BE_AHEAD : Copy.Standing.USUAL);
@@ -70,6 +76,8 @@ final class PeerLinks {
      * writes. If it is in use nowhere, each side may have them.
      */
     private boolean mayLackWrites(ListedCopy one) {
+        // After a split brain, a copy of unknown state may have the newest writes, unless a writer
+        // holds the quorum.
         boolean aMajorityWrites = needsQuorum && !writers.isEmpty();
         if (!aMajorityWrites
                 && withData()
@@ -78,6 +86,8 @@ final class PeerLinks {
                                         && areSplit(one, other))) {
             return true;
         }
+        // Without a writer that still reports, any serving copy may have the newest writes. So may
+        // a former writer that reported this copy as cut off.
         Stream<ListedCopy> newest =
                 writers.isEmpty()
                         ? all.stream()

@@ -123,6 +123,7 @@ public record RestRequests(
             if (keep.isEmpty()) {
                 return object;
             }
+            // A TracedTree copies only the fields that were marked with keep.
             TracedTree traced = new TracedTree(object);
             keep.forEach(field -> traced.at(field).forEach(TracedTree::keep));
             return traced.copy();
@@ -130,6 +131,8 @@ public record RestRequests(
 
         /** Builds the answer that a server would give with all these objects in one page. */
         public Object answer(Collection<Map<?, ?>> objects) {
+            // Wraps the list in each step of the path items, from the inside out. A step First
+            // selects the list item whose field has a value, so it becomes a list of one such item.
             Object answer = List.copyOf(objects);
             for (ValuePath.Step step : items.map(ValuePath::steps).orElse(List.of()).reversed()) {
                 if (step instanceof ValuePath.Step.Name(String field)) {

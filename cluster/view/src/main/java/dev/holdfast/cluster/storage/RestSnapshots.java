@@ -62,6 +62,10 @@ public final class RestSnapshots {
         }
     }
 
+    /**
+     * Reads a snapshot of LINSTOR. A node's copy is complete if the snapshot was taken or shipped
+     * successfully, the copy is neither arriving nor being deleted, and the node keeps its disks.
+     */
     private static DiskImage ofLinstor(Field snapshot, Map<String, Map<?, ?>> nodes) {
         List<String> flags = snapshot.at("flags").textItems();
         // LINSTOR lists a node as soon as it begins to ship the snapshot there.
@@ -69,6 +73,7 @@ public final class RestSnapshots {
         String shipping = props.at("BackupShipping/Target/ShippingStatus").text();
         String receiver = props.at("BackupShipping/Target/DstNode").text();
         boolean shipped = shipping.equals("Success");
+        // A node that is listed without an entry in snapshots gets an empty one.
         Map<String, Field> byHost = new TreeMap<>();
         snapshot.at("nodes").textItems().forEach(host -> byHost.put(host, Field.root(Map.of())));
         snapshot.at("snapshots")

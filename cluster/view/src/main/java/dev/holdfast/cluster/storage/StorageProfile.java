@@ -81,6 +81,10 @@ public record StorageProfile(
         nodes = nodes.map(n -> n.from(own));
     }
 
+    /**
+     * Returns a function that checks the stand-in resource of a REST request, and adds the
+     * profile's name to its group. Custom resources stay as they are.
+     */
     private static UnaryOperator<ApiResource> own(String name, Optional<RestRequests> rest) {
         return resource -> {
             if (!RestResources.isOne(resource)) {
@@ -178,6 +182,7 @@ public record StorageProfile(
     public boolean replicates() {
         return copies.filter(rules ->
                         rules.items().isPresent()
+                                // No label names the nodes with copies, so other nodes may attach.
                                 || rules.affinity().equals(Optional.of("none"))
                                 || volume.flatMap(Volume::wanted).isPresent())
                 .isPresent();

@@ -121,6 +121,7 @@ public final class StorageProfiles {
         return List.copyOf(profiles);
     }
 
+    /** Parses a profile, replaces {@code request} in its sections by a resource, and decodes it. */
     private static StorageProfile read(InputStream yaml) {
         // A decimal stays as it is written: 1.10 is not 1.1.
         LoadSettings settings =
@@ -130,6 +131,7 @@ public final class StorageProfiles {
                         .build();
         @Nullable Object tree = new Load(settings).loadFromInputStream(yaml);
         if (!(tree instanceof Map<?, ?> given)) {
+            // The decoder reports what is wrong with a document that is no map.
             return DOCUMENT.read(tree);
         }
         Map<Object, Object> profile = new LinkedHashMap<>(given);

@@ -50,7 +50,10 @@ public final class StorageReader implements CustomReader {
         return facts;
     }
 
-    /** Returns the facts that one profile finds in an object. */
+    /**
+     * Returns the facts that one profile finds in an object. Each section of the profile names a
+     * resource, and applies only to objects of that resource.
+     */
     static List<StorageFact> read(
             StorageProfile profile, ObjectId id, Map<?, ?> object, Links links) {
         List<StorageFact> facts = new ArrayList<>();
@@ -118,6 +121,10 @@ public final class StorageReader implements CustomReader {
         @Nullable Object item(String request, String id);
     }
 
+    /**
+     * Returns the copies in an object, with one fact for each volume. A volume gets a fact even if
+     * no item counts as a copy, which tells it from a volume that no object names.
+     */
     private static List<StorageFact> copies(
             String profile, CopyRules copies, Map<?, ?> object, Links links) {
         Map<String, List<ListedCopy>> found = new LinkedHashMap<>();
@@ -148,6 +155,10 @@ public final class StorageReader implements CustomReader {
         return copies.key().text(both);
     }
 
+    /**
+     * Returns the entries of an object that may each be a copy: the object itself, or its items. An
+     * item gets the whole object as {@code @object}, and the objects that it is joined with.
+     */
     private static List<?> items(CopyRules copies, Map<?, ?> object, Links links) {
         if (copies.items().isEmpty() && copies.sets().isEmpty()) {
             return List.of(object);

@@ -52,6 +52,7 @@ record VolumeReading(
                             .formatted(profile.name(), key));
         }
         List<ListedCopy> all = found.orElse(List.of());
+        // An unused volume never held data. A client only uses the volume, and has no vote.
         boolean unused = rules().areUnused(all);
         List<ListedCopy> placed =
                 all.stream().filter(one -> !one.node().isEmpty() && !one.client()).toList();
@@ -63,9 +64,11 @@ record VolumeReading(
                                 .distinct()
                                 .count();
         Amount usable = usable(all, hosts);
+        // The volume needs a quorum if more than one of its copies must live for it to attach.
         Optional<PeerLinks> links =
                 rules().peers().map(_ -> new PeerLinks(all, usable.of(Math.max(1, hosts)) > 1));
         List<Copy> judged = placed.stream().map(one -> judged(one, links, unused, hosts)).toList();
+        // Each node keeps its current copies, or else its best one.
         List<Copy> withData =
                 CopyStates.merged(judged.stream().filter(Copy::hasData).toList(), nodeName);
         if (withData.isEmpty()) {
@@ -74,6 +77,8 @@ record VolumeReading(
         OptionalInt count =
                 said.stream().map(VolumeOf::wanted).flatMapToInt(OptionalInt::stream).max();
         Amount quorum = rules().usable().amount();
+        // Majority and All refer to the wanted number of copies, which the listed ones may not
+        // reach.
         if (count.isEmpty()
                 && profile.volume().isPresent()
                 && (quorum == Amount.Word.Majority || quorum == Amount.Word.All)) {
@@ -127,6 +132,7 @@ record VolumeReading(
      */
     private Copy judged(
             ListedCopy one, Optional<PeerLinks> links, boolean unused, int hostsWithData) {
+        // Nothing replicates this copy, so beside other copies it may have any data.
         if (one.onlyIfAlone() && hostsWithData > 1) {
             return one.copy().as(Copy.State.Unknown).with(Copy.Standing.MAY_BE_AHEAD);
         }
@@ -153,6 +159,7 @@ record VolumeReading(
                     ? Copy.State.Current
                     : Copy.State.Unknown;
         }
+        // A disk that its node no longer lists has failed.
         return there == null
                 ? Copy.State.Unknown
                 : there.getOrDefault(one.disk(), Copy.State.DiskFailed);
@@ -177,6 +184,8 @@ record VolumeReading(
                         writer,
                         unused && trust instanceof Trust.Fresh,
                         said.stream().anyMatch(VolumeOf::pinned),
+                        // The file server's node. LINSTOR serves NFS from where the volume is in
+                        // use.
                         said.stream()
                                 .flatMap(one -> one.share().stream())
                                 .findFirst()
@@ -189,9 +198,13 @@ record VolumeReading(
                                                                         PersistentVolume
                                                                                 .NFS_EXPORT))),
                         said.stream().findFirst().map(VolumeOf::habits).orElse(Map.of()));
+        // Volumes without traits share one instance.
         return traits.equals(VolumeState.Traits.NONE) ? VolumeState.Traits.NONE : traits;
     }
 
+    /**
+     * Explains why no node has a copy with data. Only fresh objects prove that a volume is empty.
+     */
     private Copies withoutCopies(boolean unused) {
         if (said.stream().anyMatch(VolumeOf::elsewhere)) {
             return new Copies.Elsewhere("a server outside the cluster, says " + profile.name());
@@ -199,21 +212,22 @@ record VolumeReading(
         if (found.isEmpty()
                 && trust instanceof Trust.Fresh
                 && said.stream().anyMatch(VolumeOf::unplaced)) {
-            return new Copies.Unknown(
-                    "it holds no data, because " + profile.name() + " has found no disk for it",
-                    true,
-                    true);
+            return neverHeldData(
+                    "it holds no data, because " + profile.name() + " has found no disk for it");
         }
         if (unused && trust instanceof Trust.Fresh) {
-            return new Copies.Unknown(
-                    "it holds no data yet, and " + profile.name() + " has not placed its copies",
-                    true,
-                    true);
+            return neverHeldData(
+                    "it holds no data yet, and " + profile.name() + " has not placed its copies");
         }
         return unheard(
                 found.isPresent()
                         ? "no " + rules().resource().kind() + " object names a node"
                         : missing(rules().resource(), "was found"));
+    }
+
+    /** Returns that a volume has no copies yet, and gets them with its first attachment. */
+    private static Copies neverHeldData(String cause) {
+        return new Copies.Unknown(cause, true, true);
     }
 
     private static String missing(ApiResource resource, String what) {
