@@ -56,7 +56,7 @@
     <!-- Without the profile "all": a few seeds of each property, no unit tests with the JUnit tag "slow", and only the main calls over sockets. -->
     <test.effort>-Dholdfast.brief=true</test.effort>
     <test.excluded.tags>slow</test.excluded.tags>
-    <it.classes>**/DemoIT.java, **/ReviewEndpointIT.java, **/MainCallsIT.java</it.classes>
+    <it.classes>**/DemoIT.java, **/DryRunEndpointIT.java, **/MainCallsIT.java</it.classes>
     <!-- For scripts/coverage. -->
     <test.agent />
     <!-- Most tests end before the second compiler has paid for itself. Benchmarks, the model of the guard and StoriesIT do not. -->
@@ -428,6 +428,10 @@
           <groupId>org.pitest</groupId>
           <artifactId>pitest-maven</artifactId>
           <version>1.30.0</version>
+          <!-- Only the profile "mutation" of the engine runs it. -->
+          <configuration>
+            <skip>true</skip>
+          </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>

@@ -83,6 +83,7 @@
               </dependency>
             </dependencies>
             <configuration>
+              <skip>false</skip>
               <targetClasses>${mutation.classes}</targetClasses>
               <targetTests>${mutation.tests}</targetTests>
               <mutationThreshold>${mutation.threshold}</mutationThreshold>

@@ -3,8 +3,8 @@ package dev.holdfast.web;
 import dev.holdfast.serving.RouteTable;
 import dev.holdfast.web.access.PageAccess;
 import dev.holdfast.web.api.AnswerEndpoints;
+import dev.holdfast.web.api.DryRunEndpoint;
 import dev.holdfast.web.api.PlacementReviews;
-import dev.holdfast.web.api.ReviewEndpoint;
 import dev.holdfast.web.api.ReviewReader;
 import dev.holdfast.web.page.Pages;
 import dev.holdfast.web.snapshot.LongAnswers;
@@ -30,7 +30,7 @@ public final class WebRoutes {
                 source,
                 fresh,
                 new LongAnswers(),
-                new ReviewEndpoint(access, source, new PlacementReviews(reader)));
+                new DryRunEndpoint(access, source, new PlacementReviews(reader)));
     }
 
     private static RouteTable page(
@@ -38,7 +38,7 @@ public final class WebRoutes {
             Snapshot.Source source,
             Duration fresh,
             LongAnswers longAnswers,
-            ReviewEndpoint dryRun) {
+            DryRunEndpoint dryRun) {
         RouteTable routes = new RouteTable(SERVICE);
         Pages.addTo(routes, access, source, fresh, longAnswers, dryRun);
         return routes;
@@ -48,7 +48,7 @@ public final class WebRoutes {
     public static RouteTable pageAndApi(
             PageAccess access, Snapshot.Source source, Duration fresh, ReviewReader reader) {
         LongAnswers longAnswers = new LongAnswers();
-        ReviewEndpoint dryRun = new ReviewEndpoint(access, source, new PlacementReviews(reader));
+        DryRunEndpoint dryRun = new DryRunEndpoint(access, source, new PlacementReviews(reader));
         RouteTable routes = page(access, source, fresh, longAnswers, dryRun);
         AnswerEndpoints.addTo(routes, access, source, longAnswers);
         dryRun.addTo(routes);

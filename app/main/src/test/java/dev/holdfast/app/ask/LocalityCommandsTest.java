@@ -144,6 +144,8 @@ final class LocalityCommandsTest {
 
         assertThat(words(dump.run("locality", storage)))
                 .contains("0 of 0 running pods", "not running its node is not Ready");
+        assertThat(words(dump.run("move", "--to-copies", "-n", "db", "--dry-run", storage)))
+                .contains("Skipped: db/db-a1: its node is not Ready");
     }
 
     @Test

@@ -104,7 +104,7 @@ final class OrdinaryClustersTest extends Asked {
 
         assertThat(ask(majority.edit("kind: Pod,", "majority", "one-copy"), "drain-check a1 b1 c1"))
                 .startsWith("0 ")
-                .contains("zk1 (members) is down");
+                .contains("zk1 is down");
     }
 
     @ParameterizedTest

@@ -180,7 +180,7 @@ public record RestartPlan(List<Step> steps, Map<String, String> skipped, boolean
                     "Holdfast would not place its successor; label its namespace with %s=%s"
                             .formatted(WellKnown.LOCALITY, WellKnown.PREFERRED));
         }
-        return one.place().isAway() || one.place() == Locality.Place.unknown
+        return one.place().isAway() || one.nodeIsDown() || one.place() == Locality.Place.unknown
                 ? Optional.of(LocalityText.help(one))
                 : Optional.empty();
     }

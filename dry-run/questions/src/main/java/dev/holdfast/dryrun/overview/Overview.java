@@ -76,6 +76,11 @@ public record Overview(
             return now.result() == Result.FAIL ? worse(afterLoss, now) : afterLoss;
         }
 
+        /** Whether a database that it depends on decides its worst result. */
+        public boolean dependencyFails() {
+            return worse(anyZone(), anyNode).need().isPresent();
+        }
+
         /** The keys of its members' pods, {@code namespace/name}. */
         public Stream<String> pods() {
             return members.stream()

@@ -37,7 +37,7 @@ public enum RiskCause {
      */
     public static RiskCause of(Database database, List<String> zones) {
         List<Member> members = database.members();
-        if (Overview.worse(database.anyZone(), database.anyNode()).need().isPresent()) {
+        if (database.dependencyFails()) {
             return NEEDED_DATABASE;
         }
         if (database.running() < members.size()) {

@@ -340,7 +340,7 @@ final class WavesTest {
         Waves answer = waves(cluster);
 
         assertThat(sets(answer)).hasSize(2).noneMatch(set -> set.contains("a1 a2"));
-        assertThat(answer.lines().text()).contains("warning: db/db (");
+        assertThat(answer.lines().text()).contains("warning: db/db is down");
         assertThat(questions(cluster).drain(List.of("a1", "a2"), false).verdict())
                 .isEqualTo(Result.FAIL);
     }

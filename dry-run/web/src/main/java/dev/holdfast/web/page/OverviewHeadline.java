@@ -1,8 +1,8 @@
 package dev.holdfast.web.page;
 
 import dev.holdfast.dryrun.locality.Locality;
-import dev.holdfast.dryrun.overview.Overview;
 import dev.holdfast.dryrun.overview.Overview.Database;
+import dev.holdfast.dryrun.overview.Overview.Member;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.status.DatabaseHealth;
 import dev.holdfast.status.Wording;
@@ -96,15 +96,24 @@ record OverviewHeadline(
         return found;
     }
 
-    /** Where one database is at risk and lacks one of its members, the headline names that pod. */
+    /**
+     * Returns the end of the headline that names a pod, where only one database is at risk, and
+     * nothing else is seen to be wrong with it: the others run in zones of their own.
+     */
     private String cause() {
         List<Database> atRisk = all.stream().filter(Database::isAtRisk).toList();
-        List<Overview.Member> down =
-                atRisk.stream()
-                        .flatMap(one -> one.members().stream())
-                        .filter(member -> !member.running())
-                        .toList();
-        return atRisk.size() == 1 && down.size() == 1
+        if (atRisk.size() != 1 || atRisk.getFirst().dependencyFails()) {
+            return "";
+        }
+        List<Member> members = atRisk.getFirst().members();
+        List<Member> down = members.stream().filter(member -> !member.running()).toList();
+        long places =
+                members.stream()
+                        .filter(Member::running)
+                        .map(hasZones ? Member::zone : Member::node)
+                        .distinct()
+                        .count();
+        return down.size() == 1 && places == members.size() - 1
                 ? ": " + down.getFirst().pod() + " does not run"
                 : "";
     }

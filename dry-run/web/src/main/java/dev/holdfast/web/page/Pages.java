@@ -12,8 +12,8 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.web.access.PageAccess;
 import dev.holdfast.web.access.PageAccess.Decision;
 import dev.holdfast.web.access.SignIn;
+import dev.holdfast.web.api.DryRunEndpoint;
 import dev.holdfast.web.api.FailureStatus;
-import dev.holdfast.web.api.ReviewEndpoint;
 import dev.holdfast.web.snapshot.LongAnswers;
 import dev.holdfast.web.snapshot.Snapshot;
 import io.vertx.core.Future;
@@ -62,7 +62,7 @@ public final class Pages {
             Snapshot.Source source,
             Duration fresh,
             LongAnswers longAnswers,
-            ReviewEndpoint dryRun) {
+            DryRunEndpoint dryRun) {
         Pages pages = new Pages(access, source, fresh, longAnswers);
         routes.get("/", "overview", pages::overview);
         routes.getLater("/nodes", "nodes", pages::nodes);

@@ -8,10 +8,10 @@ import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.web.access.PageAccess;
+import dev.holdfast.web.api.DryRunEndpoint;
 import dev.holdfast.web.api.FailureStatus;
 import dev.holdfast.web.api.PlacementReviews;
 import dev.holdfast.web.api.RefusedReview;
-import dev.holdfast.web.api.ReviewEndpoint;
 import dev.holdfast.whatif.WhatIf;
 import java.util.Collection;
 import java.util.HashSet;
@@ -23,10 +23,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The dry run as a form. It asks the {@link ReviewEndpoint}, so it has the same permissions and
+ * The dry run as a form. It asks the {@link DryRunEndpoint}, so it has the same permissions and
  * limits.
  */
-record TryPage(Layout layout, ReviewEndpoint dryRun) {
+record TryPage(Layout layout, DryRunEndpoint dryRun) {
     private static final Html TO_FORM =
             Html.of("<p><a href=\"#manifest\">Change the question</a></p>\n");
 

@@ -7,6 +7,7 @@ import dev.holdfast.dryrun.lint.Lint;
 import dev.holdfast.dryrun.overview.Overview;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
+import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.status.DatabaseHealth;
@@ -54,6 +55,33 @@ final class HeadlinesTest {
                 .isEqualTo("All 2 judged databases survive the loss of any one zone.");
         assertThat(headline(List.of(), one, database("two", UNKNOWN)))
                 .isEqualTo("It is unknown whether 1 of 2 databases survives the loss of a zone.");
+    }
+
+    @Test
+    void aPodThatIsDownIsTheCauseOnlyIfTheOthersAreApart() {
+        assertThat(headline(List.of(), lackingAMember("b")))
+                .endsWith("of a zone: db-2 does not run.");
+        assertThat(headline(List.of(), lackingAMember("a"))).endsWith("of a zone.");
+    }
+
+    private static Overview.Database lackingAMember(String secondZone) {
+        DatabaseHealth down =
+                new DatabaseHealth(Result.FAIL, List.of(Operation.Read), false, false, List.of());
+        List<Overview.Member> members =
+                List.of(
+                        new Overview.Member("db-0", "n0", "a", true),
+                        new Overview.Member("db-1", "n1", secondZone, true),
+                        new Overview.Member("db-2", "", "", false));
+        return new Overview.Database(
+                "db/db",
+                Optional.empty(),
+                members,
+                DatabaseHealth.WORKS,
+                List.of(down),
+                down,
+                Evidence.DECLARED,
+                List.of(),
+                false);
     }
 
     @Test

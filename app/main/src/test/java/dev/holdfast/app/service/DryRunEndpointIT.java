@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The dry-run API over its socket. */
-final class ReviewEndpointIT {
+final class DryRunEndpointIT {
     private static final JsonMapper JSON = new JsonMapper();
     private static final String REVIEW =
             "apiVersion: review.holdfast.dev/v1alpha1\nkind: PlacementReview\nspec: {%s}\n";
@@ -29,7 +29,7 @@ final class ReviewEndpointIT {
 
     private final ServedPage page = new ServedPage(new DbaAccess(), ServedPage.DEMO);
 
-    ReviewEndpointIT() throws ServerShell.OpenFailed, UnreadableDocumentException {}
+    DryRunEndpointIT() throws ServerShell.OpenFailed, UnreadableDocumentException {}
 
     @AfterEach
     void close() {

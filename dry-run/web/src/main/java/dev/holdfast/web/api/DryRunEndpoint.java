@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** The dry-run API: takes a {@link PlacementReview} by POST, and stores nothing. */
-public final class ReviewEndpoint implements PlacementReviews.RunningCluster {
+public final class DryRunEndpoint implements PlacementReviews.RunningCluster {
     private static final JsonMapper JSON = new JsonMapper();
     private static final YAMLMapper YAML = new YAMLMapper();
 
@@ -25,7 +25,7 @@ public final class ReviewEndpoint implements PlacementReviews.RunningCluster {
     private final Snapshot.Source source;
     private final PlacementReviews reviews;
 
-    public ReviewEndpoint(PageAccess access, Snapshot.Source source, PlacementReviews reviews) {
+    public DryRunEndpoint(PageAccess access, Snapshot.Source source, PlacementReviews reviews) {
         this.access = access;
         this.source = source;
         this.reviews = reviews;
