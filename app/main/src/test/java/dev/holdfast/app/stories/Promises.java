@@ -102,9 +102,11 @@ record Promises(World world) {
                         + Pattern.quote(pod.name())
                         + " runs"
                         + (failure.enforced() ? "" : "|would lose|keeps \\w+ is unknown");
-        return Pattern.compile(
-                        "\\(%s(, group [^)]*)?\\) (%s)"
-                                .formatted(Pattern.quote(failure.role()), what))
+        String role = "\\(%s(, group [^)]*)?\\)".formatted(Pattern.quote(failure.role()));
+        // A policy's only role is not named if it has the default name.
+        String orPolicy =
+                failure.role().equals(Role.DEFAULT_NAME) ? "|" + pod.namespace() + "/[-.\\w]+" : "";
+        return Pattern.compile("(%s%s) (%s)".formatted(role, orPolicy, what))
                 .matcher(warning)
                 .find();
     }
