@@ -34,7 +34,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PresetCheck {
     private final Preset preset;
-    private final Set<String> names = new HashSet<>(DatabaseSettings.OWN);
+
+    /**
+     * The names that expressions may use: built-in ones such as {@code members}, and the preset's
+     * labels and values that were checked so far.
+     */
+    private final Set<String> knownNames = new HashSet<>(DatabaseSettings.OWN);
 
     private PresetCheck(Preset preset) {
         this.preset = preset;
@@ -46,7 +51,7 @@ public final class PresetCheck {
      * @throws IllegalArgumentException or {@code InvalidPresetException} with the first mistake
      */
     public static void of(Preset preset) {
-        new PresetCheck(preset).all();
+        new PresetCheck(preset).checkAll();
     }
 
     /**
@@ -54,48 +59,92 @@ public final class PresetCheck {
      * a mistake. Values become known names in their order, so that a value can use only earlier
      * ones.
      */
-    private void all() {
+    private void checkAll() {
+        // A preset without roles only says whether its pods keep data.
         require(
                 preset.roles().isEmpty() == preset.keepsData().isPresent(),
                 "needs either roles or keepsData");
+        checkSelector();
+        knownNames.addAll(preset.each());
+        Stream.concat(preset.resource().stream(), preset.resources().values().stream())
+                .forEach(this::checkResource);
+        preset.values().forEach(this::checkValue);
+        preset.pools().forEach(this::checkPool);
+        checkPodConditions();
+        preset.promotion().ifPresent(this::checkPromotion);
+        preset.budgets().ifPresent(this::checkBudgets);
+        checkHealthSigns();
+        preset.promotion().ifPresent(it -> requireKnownNames(it.isolationCheck().stream()));
+        preset.needs().forEach(this::checkNeed);
+        checkRoles();
+        preset.report().ifPresent(this::checkReport);
+    }
+
+    /**
+     * Decodes the selector with an example value for the labels of {@code each}, which identify one
+     * database, such as {@code strimzi.io/cluster}.
+     */
+    private void checkSelector() {
         Map<String, String> labels = new LinkedHashMap<>();
         preset.each().forEach(key -> labels.put(key, "x"));
         PolicyTree.decodedSelector(PolicyTree.selector(preset, labels));
-        names.addAll(preset.each());
-        Stream.concat(preset.resource().stream(), preset.resources().values().stream())
-                .forEach(this::resource);
-        preset.values().forEach(this::value);
-        preset.pools().forEach(this::pool);
+    }
+
+    /**
+     * Checks what is asked of each pod: whether the preset knows it ({@code match}), which database
+     * it is of ({@code apart}), whether no answer depends on its volumes ({@code unneeded}), and
+     * whether further pods of its StatefulSet become copies by themselves ({@code joins}).
+     */
+    private void checkPodConditions() {
         preset.match().flatMap(Preset.Match::image).ifPresent(Recognition::imagePattern);
         requireKnownNames(preset.match().flatMap(Preset.Match::when).stream());
         requireKnownNames(preset.match().flatMap(Preset.Match::apart).stream());
         requireKnownNames(preset.unneeded().stream());
         requireKnownNames(preset.joins().stream());
-        preset.promotion()
-                .ifPresent(how -> {
-                    requireKnownNames(
-                            Stream.of(how.when(), Optional.of(how.primary()), how.failsafe())
-                                    .flatMap(Optional::stream));
-                    how.operator().ifPresent(Recognition::imagePattern);
-                });
-        preset.budgets()
-                .ifPresent(budgets ->
-                        budgets.lifts()
-                                .forEach(lift ->
-                                        requireKnownNames(
-                                                Stream.concat(
-                                                        lift.when().stream(),
-                                                        lift.members().stream()))));
+    }
+
+    /** Checks the section that says how a standby becomes primary through the API server. */
+    private void checkPromotion(Preset.Promotes promotion) {
+        requireKnownNames(
+                Stream.of(promotion.when(), Optional.of(promotion.primary()), promotion.failsafe())
+                        .flatMap(Optional::stream));
+        promotion.operator().ifPresent(Recognition::imagePattern);
+    }
+
+    /**
+     * Checks {@code lifts}: the PodDisruptionBudgets that allow no eviction until the operator
+     * lifts them.
+     */
+    private void checkBudgets(Preset.Budgets budgets) {
+        for (Preset.Lift lift : budgets.lifts()) {
+            requireKnownNames(Stream.concat(lift.when().stream(), lift.members().stream()));
+        }
+    }
+
+    /**
+     * Checks the signs that a Ready pod does not serve ({@code down}), that others have taken over
+     * a dead member's data ({@code out}), and that no answer may be yes ({@code doubts}).
+     */
+    private void checkHealthSigns() {
         requireKnownNames(preset.down().stream().map(Preset.Down::when));
         preset.out().ifPresent(out -> requireKnownNames(Stream.of(out.when(), out.at())));
-        preset.doubts()
-                .forEach(it ->
-                        requireKnownNames(
-                                Stream.concat(Stream.of(it.when()), it.members().stream())));
-        preset.promotion().ifPresent(it -> requireKnownNames(it.isolationCheck().stream()));
-        preset.needs()
-                .forEach(it ->
-                        requireKnownNames(Stream.concat(it.when().stream(), it.at().stream())));
+        for (Preset.Doubt doubt : preset.doubts()) {
+            requireKnownNames(Stream.concat(Stream.of(doubt.when()), doubt.members().stream()));
+        }
+    }
+
+    /**
+     * Checks an entry about a needed database, such as a ZooKeeper. {@code at} gives its addresses.
+     */
+    private void checkNeed(Preset.Need need) {
+        requireKnownNames(Stream.concat(need.when().stream(), need.at().stream()));
+    }
+
+    /**
+     * Checks the roles in order. A role with {@code sizeOf} takes its size from the earlier role of
+     * that name.
+     */
+    private void checkRoles() {
         List<String> earlier = new ArrayList<>();
         for (PresetRole role : preset.roles()) {
             require(
@@ -104,21 +153,22 @@ public final class PresetCheck {
                             .orElse(true),
                     "sizeOf needs the name of an earlier role");
             earlier.add(role.name());
-            role(role);
+            checkRole(role);
         }
-        preset.report().ifPresent(this::report);
     }
 
-    private void value(Preset.Value value) {
-        value.from().forEach(this::source);
+    /** Checks a named setting, such as {@code copies}, and makes its name known. */
+    private void checkValue(Preset.Value value) {
+        value.from().forEach(this::checkSource);
         require(
                 value.from().stream().allMatch(it -> it.role().isEmpty() && it.assumed().isEmpty()),
                 "the value " + value.name() + " has role or assumed; move them to read");
-        require(names.add(value.name()), "the name " + value.name() + " is taken");
+        require(knownNames.add(value.name()), "the name " + value.name() + " is taken");
     }
 
-    private void report(ReportSection report) {
-        report.values().forEach(this::value);
+    /** Checks the section that says how a reporter logs in to the database. */
+    private void checkReport(ReportSection report) {
+        report.values().forEach(this::checkValue);
         requireKnownNames(report.expressions());
         report.texts().forEach(text -> requireKnownNames(TextTemplate.expressions(text).stream()));
         require(
@@ -127,7 +177,11 @@ public final class PresetCheck {
                 "report.tls needs both certificate and key, or neither");
     }
 
-    private void resource(Preset.Resource resource) {
+    /**
+     * Checks how an operator's resource is found: by its name, or by the field at the path {@code
+     * key}.
+     */
+    private void checkResource(Preset.Resource resource) {
         resource.key().ifPresent(ValuePath::of);
         // A value may be read from this very resource.
         for (Expression expression : TextTemplate.expressions(resource.name())) {
@@ -139,7 +193,12 @@ public final class PresetCheck {
         }
     }
 
-    private void role(PresetRole role) {
+    /**
+     * Checks one role. {@code forEach} repeats it for each object of a resource, such as each
+     * KafkaTopic, or for the {@code parts} of each object, and {@code only} chooses among these
+     * objects.
+     */
+    private void checkRole(PresetRole role) {
         role.forEach().ifPresent(this::requireResource);
         role.parts().forEach(ValuePath::of);
         role.only()
@@ -151,15 +210,19 @@ public final class PresetCheck {
         requireKnownNames(
                 Stream.concat(
                         role.members().stream(), role.when().flatMap(Preset.When::holds).stream()));
-        Set<String> ofVolumes = new HashSet<>(names);
+        // serves tells which volumes a storage system's role keeps, so it may name their
+        // attributes.
+        Set<String> ofVolumes = new HashSet<>(knownNames);
         ofVolumes.addAll(InClusterStorage.NAMES);
         role.serves().ifPresent(serves -> requireKnownNames(serves, ofVolumes));
-        makesPolicy(role.role());
+        requireValidPolicy(role.role());
+        // Each entry of read replaces fields of the role: with those of a source that has a value,
+        // or else with those of otherwise.
         for (RoleReading reading : role.read()) {
-            makesPolicy(PolicyTree.merged(role.role(), reading.otherwise()));
+            requireValidPolicy(PolicyTree.merged(role.role(), reading.otherwise()));
             for (SettingSource source : reading.from()) {
-                source(source);
-                makesPolicy(PolicyTree.merged(role.role(), source.role()));
+                checkSource(source);
+                requireValidPolicy(PolicyTree.merged(role.role(), source.role()));
             }
         }
     }
@@ -168,19 +231,19 @@ public final class PresetCheck {
      * Checks that a role makes a valid policy with 3 members, and 1 for whatever is read. Labels
      * are texts, as in a cluster.
      */
-    private void makesPolicy(Map<String, Object> role) {
+    private void requireValidPolicy(Map<String, Object> role) {
         ExpressionNames example =
                 name -> {
                     if (preset.each().contains(name)) {
                         return Optional.of("x");
                     }
                     return Optional.<Object>of(Set.of("members", "factor").contains(name) ? 3L : 1L)
-                            .filter(_ -> names.contains(name));
+                            .filter(_ -> knownNames.contains(name));
                 };
         Map<String, Object> filled = TextTemplate.tree(role, example);
         if (!PolicyTree.accepts(filled)) {
-            knownInNumbers(filled.get("replication"));
-            knownInNumbers(filled.get("quorum"));
+            requireKnownNamesInNumbers(filled.get("replication"));
+            requireKnownNamesInNumbers(filled.get("quorum"));
         }
         // Other errors may come from the example's sizes, or be fixed by another reading.
         for (PolicyFinding error :
@@ -195,15 +258,32 @@ public final class PresetCheck {
      * Checks the names in fields that should be numbers, for a better message. An expression with
      * an unknown name stays a text, of which the decoder can say little.
      */
-    private void knownInNumbers(@Nullable Object fields) {
+    private void requireKnownNamesInNumbers(@Nullable Object fields) {
         if (fields instanceof Map<?, ?> map) {
-            map.values().forEach(this::knownInNumbers);
+            map.values().forEach(this::requireKnownNamesInNumbers);
         } else if (fields instanceof String text) {
             requireKnownNames(TextTemplate.expressions(text).stream());
         }
     }
 
-    private void source(SettingSource source) {
+    /**
+     * Checks a source: one place that a setting is read from, such as a field of a resource or a
+     * variable of the pods.
+     */
+    private void checkSource(SettingSource source) {
+        checkPathAndResource(source);
+        checkOptionsFitPlace(source);
+        requireKnownNames(Stream.concat(source.when().stream(), source.value().stream()));
+        Stream.concat(source.path().stream(), source.of().values().stream())
+                .forEach(text -> requireKnownNames(TextTemplate.expressions(text).stream()));
+    }
+
+    /**
+     * Checks that a source's {@code path} has an object to read: one of the preset's named {@code
+     * resources}, the object of {@code forEach} ({@code item}), or by default the preset's {@code
+     * resource}.
+     */
+    private void checkPathAndResource(SettingSource source) {
         source.path()
                 .ifPresent(path -> ValuePath.of(TextTemplate.text(path, _ -> Optional.of("x"))));
         source.resource()
@@ -217,6 +297,14 @@ public final class PresetCheck {
         require(
                 source.resource().isEmpty() || source.path().isPresent(),
                 "resource needs a path beside it");
+    }
+
+    /**
+     * Checks that a source's options fit its place. {@code of} reads other pods, by their labels.
+     * {@code find} extracts the value from a text, {@code take} combines several values, as by
+     * their sum, and {@code unset} is the default.
+     */
+    private void checkOptionsFitPlace(SettingSource source) {
         boolean ofPods = source.isOfPods() || source.isComputedForPods();
         require(
                 source.of().isEmpty() || ofPods,
@@ -227,9 +315,6 @@ public final class PresetCheck {
                         || Stream.of(source.find(), source.take(), source.unset())
                                 .allMatch(Optional::isEmpty),
                 "find, take and unset need a place to read");
-        requireKnownNames(Stream.concat(source.when().stream(), source.value().stream()));
-        Stream.concat(source.path().stream(), source.of().values().stream())
-                .forEach(text -> requireKnownNames(TextTemplate.expressions(text).stream()));
     }
 
     private void requireResource(String name) {
@@ -237,13 +322,13 @@ public final class PresetCheck {
     }
 
     private void requireKnownNames(Stream<Expression> expressions) {
-        expressions.forEach(expression -> requireKnownNames(expression, names));
+        expressions.forEach(expression -> requireKnownNames(expression, knownNames));
     }
 
-    private static void requireKnownNames(Expression expression, Set<String> names) {
+    private static void requireKnownNames(Expression expression, Set<String> knownNames) {
         for (String name : expression.names()) {
             require(
-                    names.contains(name),
+                    knownNames.contains(name),
                     "\"%s\" names %s, which is neither a label of each nor an earlier value%s"
                             .formatted(
                                     expression,
@@ -260,8 +345,12 @@ public final class PresetCheck {
         }
     }
 
-    private void pool(Pool pool) {
-        resource(pool.resource());
+    /**
+     * Checks an entry that says where an operator's resource has the number of pods. Its
+     * expressions may name only its own {@code values}, which are paths in that resource.
+     */
+    private void checkPool(Pool pool) {
+        checkResource(pool.resource());
         require(!pool.selector().isEmpty(), "a pool needs a selector");
         require(!pool.ways().toList().isEmpty(), "a pool needs values");
         Stream.concat(

@@ -125,18 +125,18 @@ final class Discovery {
                 Recognition.of(judged.view(), possible, presets, resources);
         databases.forEach(this::noteData);
         // Presets make their policies first. The general rules take the pods that are left.
-        List<PodState> open =
+        List<PodState> withoutPolicy =
                 pods.stream().filter(this::keepsData).filter(this::hasNoPolicy).toList();
         databases.forEach(this::addFormerClaims);
         databases.forEach(database -> byPreset(database, annotations));
         for (Workload workload :
                 MemberDeployments.joined(
-                        Workload.of(open.stream().filter(this::hasNoPolicy).toList()),
+                        Workload.of(withoutPolicy.stream().filter(this::hasNoPolicy).toList()),
                         annotations)) {
             List<Workload> parts = workload.split(judged.view(), annotations);
             parts.forEach(part -> byGeneralRules(part, annotations, parts.size() > 1));
         }
-        foreignStorage.forEach(this::noteKeepers);
+        foreignStorage.forEach(this::noteForeignStorage);
         // The stand-ins for missing pods must not be in the view that answers questions.
         List<Change> removalOfStandIns =
                 Stream.concat(pods.stream(), judged.standIns().stream())
@@ -148,14 +148,14 @@ final class Discovery {
         // Fresh reports replace what the generated policies assume.
         known.replaceAll(reported::told);
         addFacts(databases);
-        Set<String> askable =
+        Set<String> askablePolicies =
                 databases.stream()
                         .filter(database -> database.preset().report().isPresent())
                         .flatMap(database -> database.policies(judged.view()).stream())
                         .collect(Collectors.toSet());
-        requireEvidence(databases(databases, askable, reported));
+        requireEvidence(databases(databases, askablePolicies, reported));
         removalOfStandIns.forEach(judged::apply);
-        return databases(databases, askable, reported);
+        return databases(databases, askablePolicies, reported);
     }
 
     /**
@@ -217,7 +217,7 @@ final class Discovery {
      * Records a storage system in the cluster, such as Ceph, if some of its roles hold other pods'
      * volumes.
      */
-    private void addKeeper(
+    private void addStorageSystem(
             RecognisedDatabase storage,
             String policy,
             Set<String> roles,
@@ -229,7 +229,9 @@ final class Discovery {
     }
 
     private Databases databases(
-            List<RecognisedDatabase> recognised, Set<String> askable, ReportedRoles reported) {
+            List<RecognisedDatabase> recognised,
+            Set<String> askablePolicies,
+            ReportedRoles reported) {
         // A workload stays unknown unless fresh reports cover each of its policies.
         List<String> names =
                 unknown.entrySet().stream()
@@ -249,7 +251,7 @@ final class Discovery {
                 judging.generates() ? List.of() : names,
                 recognised,
                 reported,
-                askable,
+                askablePolicies,
                 growth,
                 new OperatorRules(judged.view(), resources, recognised));
     }
@@ -278,14 +280,14 @@ final class Discovery {
     private void noteData(RecognisedDatabase database) {
         // Beside members with disks, a pod without one is a router or an exporter.
         boolean inMemory = database.pods().stream().noneMatch(Workload::hasDisk);
-        Optional<Boolean> said = database.preset().keepsData();
+        Optional<Boolean> presetKeepsData = database.preset().keepsData();
         DatabaseSettings settings = new DatabaseSettings(judged.view(), resources, database);
         growth.add(database, settings);
         database.bystanders().forEach(pod -> keepsData.putIfAbsent(pod.key(), false));
         for (PodState pod : database.pods()) {
-            boolean keeps = said.orElse(inMemory || Workload.hasDisk(pod));
+            boolean keeps = presetKeepsData.orElse(inMemory || Workload.hasDisk(pod));
             keepsData.putIfAbsent(pod.key(), keeps && !settings.isUnneeded(pod));
-            if (said.orElse(false)) {
+            if (presetKeepsData.orElse(false)) {
                 stores.add(pod.key());
             }
         }
@@ -343,7 +345,7 @@ final class Discovery {
                 growth.addUnreplicated(
                         new PresetPolicy(new JudgedView(judged.view()), resources, database));
             }
-            // Only a storage system has roles that serve volumes.
+            // Only a storage system has roles with serves, which keep other pods' volumes.
             if (!needsPolicy && preset.roles().stream().allMatch(role -> role.serves().isEmpty())) {
                 return;
             }
@@ -354,7 +356,7 @@ final class Discovery {
             }
             made.known()
                     .ifPresent(policy ->
-                            addKeeper(
+                            addStorageSystem(
                                     database,
                                     enter(policy, made.formerClaims(), made.rules()),
                                     policy.roles().keySet(),
@@ -375,9 +377,10 @@ final class Discovery {
      * Records a storage system that other policies than its preset's judge. Its volumes need all
      * these policies. While one of its daemons has none, the volumes stay unknown.
      */
-    private void noteKeepers(RecognisedDatabase storage, List<InClusterStorage.Role> its) {
+    private void noteForeignStorage(RecognisedDatabase storage, List<InClusterStorage.Role> its) {
         if (storage.pods().stream().filter(this::keepsData).allMatch(this::hasRole)) {
-            storage.policies(judged.view()).forEach(key -> addKeeper(storage, key, Set.of(), its));
+            storage.policies(judged.view())
+                    .forEach(key -> addStorageSystem(storage, key, Set.of(), its));
         }
     }
 

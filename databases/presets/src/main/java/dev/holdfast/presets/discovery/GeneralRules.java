@@ -55,10 +55,14 @@ public final class GeneralRules {
      * @param store whether a preset says that its software keeps data
      * @param hasKin whether other StatefulSets have its labels
      */
-    Known known(DataAnnotations said, Optional<String> unfit, boolean store, boolean hasKin) {
+    Known known(
+            DataAnnotations dataAnnotations,
+            Optional<String> unfit,
+            boolean store,
+            boolean hasKin) {
         List<PodState> pods = workload.pods();
-        Set<String> annotations = said.of(pods);
-        if (!annotations.isEmpty() && !pods.stream().allMatch(said::has)) {
+        Set<String> annotations = dataAnnotations.of(pods);
+        if (!annotations.isEmpty() && !pods.stream().allMatch(dataAnnotations::has)) {
             return unknown(
                     Uncertainty.As.Guess,
                     "only some of its pods have the annotation " + WellKnown.DATA);

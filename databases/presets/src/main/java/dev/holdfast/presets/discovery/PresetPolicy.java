@@ -112,8 +112,8 @@ final class PresetPolicy {
     }
 
     /**
-     * Gives each pod for which a named value is known a label with it, so that roles can select or
-     * group by the value.
+     * For a preset's named value with {@code mark: true}: gives each pod for which the value is
+     * known a label with it, so that roles can select or group by the value.
      */
     private void mark(Preset.Value value) {
         for (PodState pod : database.pods()) {
@@ -136,8 +136,9 @@ final class PresetPolicy {
     }
 
     /**
-     * Picks the objects that stand for all others: for each value of {@code per}, the one with the
-     * smallest {@code least}.
+     * Picks the objects that stand for all others, where there are too many for a role each. Among
+     * those that meet {@code when}, the expression {@code per} forms groups, and the object with
+     * the smallest {@code least} stands for its group.
      */
     private static Collection<DatabaseSettings> chosen(
             Preset.Only only, List<DatabaseSettings> all) {
@@ -216,49 +217,55 @@ final class PresetPolicy {
      * Adds a role to the policy if it has members here and its conditions hold. Returns whether
      * that is so.
      */
-    private boolean add(PresetRole given, DatabaseSettings names) {
-        Optional<Map<String, Object>> chosen = membersSelector(given, names);
-        if (chosen.isEmpty()) {
+    private boolean add(PresetRole presetRole, DatabaseSettings names) {
+        Optional<Map<String, Object>> selectorField = membersSelector(presetRole, names);
+        if (selectorField.isEmpty()) {
             return false;
         }
         Map<String, Object> role =
-                PolicyTree.merged(TextTemplate.tree(given.role(), names), chosen.get());
+                PolicyTree.merged(TextTemplate.tree(presetRole.role(), names), selectorField.get());
         Group group = group(role);
-        // Recorded even if the role does not apply, because a later role's sizeOf may name it.
-        sizes.merge(given.name(), Math.max(1, group.size), Math::max);
-        if (group.size == 0 || !given.when().map(when -> fits(when, group, names)).orElse(true)) {
+        // Recorded even if the role does not apply, because a later role may take its size from
+        // this one, by naming it in sizeOf.
+        sizes.merge(presetRole.name(), Math.max(1, group.size), Math::max);
+        if (group.size == 0
+                || !presetRole.when().map(when -> fits(when, group, names)).orElse(true)) {
             return false;
         }
-        int size = given.sizeOf().map(sizes::get).orElse(group.size);
+        int size = presetRole.sizeOf().map(sizes::get).orElse(group.size);
         // The template's members are counted first, because the settings may depend on their
         // number.
-        RoleReader.Read read = RoleReader.read(given, sized(names, group.pods, size));
-        Map<String, Object> rules = PolicyTree.merged(read.role(), chosen.get());
+        RoleReader.Read read = RoleReader.read(presetRole, sized(names, group.pods, size));
+        Map<String, Object> rules = PolicyTree.merged(read.role(), selectorField.get());
         Group counted = group(rules);
         if (!counted.equals(group)) {
             // What was read selects other members, or groups them otherwise.
-            int other = given.sizeOf().map(sizes::get).orElse(Math.max(1, counted.size));
-            read = RoleReader.read(given, sized(names, counted.pods, other));
-            rules = PolicyTree.merged(read.role(), chosen.get());
+            int other = presetRole.sizeOf().map(sizes::get).orElse(Math.max(1, counted.size));
+            read = RoleReader.read(presetRole, sized(names, counted.pods, other));
+            rules = PolicyTree.merged(read.role(), selectorField.get());
         }
         String name = enter(rules, read.basis(), counted);
         OtherSizes.quorums(
                         rules,
                         size,
-                        other -> RoleReader.read(given, sized(names, counted.pods, other)).role())
+                        other ->
+                                RoleReader.read(presetRole, sized(names, counted.pods, other))
+                                        .role())
                 .ifPresent(byFactor -> quorums.put(name, byFactor));
         // A role that would still have one copy with more members gains nothing from growing.
         if (hasOneCopy(rules)
                 && hasOneCopy(
-                        RoleReader.read(given, sized(names, counted.pods, size + 2)).role())) {
+                        RoleReader.read(presetRole, sized(names, counted.pods, size + 2)).role())) {
             unreplicated.add(name);
             unreplicatedPods.addAll(counted.pods);
         }
-        given.serves()
+        // In a storage system, serves is a condition on a volume: this role keeps its data.
+        presetRole
+                .serves()
                 .ifPresent(serves ->
                         storageByVolume.add(
                                 new InClusterStorage.Role(
-                                        name, volume -> serves.holds(of(volume, names)))));
+                                        name, volume -> serves.holds(withVolume(volume, names)))));
         return true;
     }
 
@@ -272,7 +279,7 @@ final class PresetPolicy {
                 && !"Any".equals(replication.get("by"));
     }
 
-    private static ExpressionNames of(Map<String, String> volume, ExpressionNames names) {
+    private static ExpressionNames withVolume(Map<String, String> volume, ExpressionNames names) {
         return name ->
                 InClusterStorage.NAMES.contains(name)
                         ? Optional.ofNullable(volume.get(name))
@@ -287,6 +294,10 @@ final class PresetPolicy {
         return (pods.isEmpty() ? names : names.of(pods)).with("members", (long) size);
     }
 
+    /**
+     * Whether a role applies: its {@code when} may list the allowed numbers of members and of
+     * volumes per member, and have a further condition.
+     */
     private static boolean fits(Preset.When when, Group group, DatabaseSettings names) {
         int volumes = group.pods.stream().mapToInt(pod -> pod.claims().size()).max().orElse(0);
         return (when.members().isEmpty() || when.members().contains(group.size))
@@ -296,7 +307,10 @@ final class PresetPolicy {
                         .orElse(true);
     }
 
-    /** The selector that {@code members} gives the role; empty when it chooses no pod. */
+    /**
+     * Turns a role's {@code members}, a condition on each pod, into a field {@code selector} for
+     * the role; empty when no pod meets the condition.
+     */
     private Optional<Map<String, Object>> membersSelector(PresetRole role, DatabaseSettings names) {
         if (role.members().isEmpty()) {
             return Optional.of(Map.of());
@@ -328,8 +342,8 @@ final class PresetPolicy {
         Map<String, Object> probe = new HashMap<>(role);
         probe.keySet().retainAll(List.of("selector", "members"));
         Map<Object, Object> replication = new HashMap<>();
-        if (role.get("replication") instanceof Map<?, ?> given) {
-            replication.putAll(given);
+        if (role.get("replication") instanceof Map<?, ?> fields) {
+            replication.putAll(fields);
             replication.keySet().retainAll(List.of("by", "labels", "pattern"));
             // With All nobody looks for missing members.
             replication.remove("by", "All");
@@ -369,7 +383,7 @@ final class PresetPolicy {
      * Adds a finished role, and returns its name. A role with the same members and rules as an
      * earlier one would only repeat it in answers, so the earlier one's name is returned instead.
      */
-    private String enter(Map<String, Object> role, PresetBasis rests, Group group) {
+    private String enter(Map<String, Object> role, PresetBasis roleBasis, Group group) {
         List<String> names = group.pods.stream().map(PodState::name).toList();
         Map<String, Object> rules = new HashMap<>(role);
         rules.keySet().removeAll(List.of("name", "selector"));
@@ -383,7 +397,7 @@ final class PresetPolicy {
                                     ? RecognisedDatabase.plainName(wanted + "-" + roles.size())
                                     : wanted;
                     roles.add(PolicyTree.merged(role, Map.of("name", name)));
-                    basis.put(name, rests);
+                    basis.put(name, roleBasis);
                     return name;
                 });
     }

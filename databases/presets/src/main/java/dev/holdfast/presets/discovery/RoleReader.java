@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  * to be assumed.
  *
  * <p>The role is built in layers. The template is the first. Each entry of the preset's {@code
- * read} adds another, with the fields of the first source that has a usable value, or else with the
+ * read} is about one setting and lists its sources, such as a path in a resource or a variable. It
+ * adds another layer, with the fields of the first source that has a usable value, or else with the
  * entry's {@code otherwise}. Later layers replace fields of earlier ones.
  */
 final class RoleReader {
@@ -65,16 +66,16 @@ final class RoleReader {
      *
      * @param settings the settings of the role's members
      */
-    static Read read(PresetRole given, DatabaseSettings settings) {
+    static Read read(PresetRole presetRole, DatabaseSettings settings) {
         RoleReader reader = new RoleReader(settings);
-        reader.layers.add(new Layer(given.role(), reader.settings));
-        reader.assumed.add(TextTemplate.text(given.assumed(), settings));
-        given.read().forEach(reader::read);
+        reader.layers.add(new Layer(presetRole.role(), reader.settings));
+        reader.assumed.add(TextTemplate.text(presetRole.assumed(), settings));
+        presetRole.read().forEach(reader::read);
         Map<String, Object> role = reader.doubted(role(reader.layers));
         // What could not be read counts as an assumption, and so weakens the role's evidence.
         reader.assumed.addAll(reader.gaps);
         reader.assumed.addAll(reader.roleTrace.withheld());
-        settings.unlistedSubjects(given).forEach(reader.assumed::add);
+        settings.unlistedSubjects(presetRole).forEach(reader.assumed::add);
         // One sentence for each object: "Read from Kafka db/bus: replication factor 3."
         List<String> read = new ArrayList<>();
         reader.readByOrigin.forEach((origin, what) ->

@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
  * A dump of a cluster must keep the settings that presets read, but a configuration file may also
  * hold passwords. Keeping the match of a regular expression is not safe, because it may reach
  * across a password. So this class drops or replaces each line and word of a text that the sources
- * do not need to find the same values. It is not thread-safe.
+ * do not need to find the same values. A source is a preset's entry for one place that a setting is
+ * read from. The class is not thread-safe.
  */
 public final class Excerpts {
     private static final Pattern LINE = Pattern.compile("[^\n]*+\n|[^\n]++");
@@ -38,11 +39,19 @@ public final class Excerpts {
         return done.computeIfAbsent(List.of(text, sources), _ -> new Cut(text, sources).excerpt());
     }
 
-    /** Whether a source takes the whole text as its value, so that nothing can be cut. */
+    /**
+     * Whether a source takes the whole text as its value, so that nothing can be cut. Only the
+     * regular expressions {@code find} (on a text) and {@code argument} (on a command line) pick a
+     * part.
+     */
     private static boolean readsAll(SettingSource source) {
         return source.find().isEmpty() && source.argument().isEmpty();
     }
 
+    /**
+     * Shortens one text, first by lines and then by words, while the sources find the same values
+     * in it.
+     */
     private static final class Cut {
         private final Set<SettingSource> sources;
         private final List<Object> values;

@@ -38,6 +38,11 @@ import java.util.stream.Stream;
  * ConfigMap and operator's resource. This class finds the settings that presets may read, so that
  * the dump keeps just these. It ignores the conditions of sources and roles, because a question may
  * change the cluster and make them hold.
+ *
+ * <p>A <em>source</em> is a preset's entry for one place to read, such as a path in a resource or a
+ * variable. With {@code of} it reads the pods with those labels in place of the members. A role
+ * with {@code forEach} is repeated for each object of a kind, such as each KafkaTopic, or for the
+ * {@code parts} of each object; these are the <em>items</em>.
  */
 public final class ReadSettings {
     private final ClusterView view;
@@ -116,16 +121,16 @@ public final class ReadSettings {
         List<RecognisedDatabase> refused = new ArrayList<>();
         for (RecognisedDatabase database :
                 Recognition.of(view, all, presets, this.resources, refused::add)) {
-            note(database, database.preset().sources());
+            noteSources(database, database.preset().sources());
             if (database.preset().resource().isPresent()) {
                 objects(new DatabaseSettings(view, this.resources, database), Optional.empty())
                         .forEach(object ->
                                 places(object).add(Place.allOf(RiskAcceptance.ANNOTATION)));
             }
-            database.preset().pools().forEach(pool -> note(pool, database.namespace()));
+            database.preset().pools().forEach(pool -> notePool(pool, database.namespace()));
         }
         // A preset must find again that these pods are not its own.
-        refused.forEach(one -> note(one, ofValues(one.preset())));
+        refused.forEach(one -> noteSources(one, sourcesOfNamedValues(one.preset())));
     }
 
     /** The presets that read settings of some pod in this view, by namespace. */
@@ -165,7 +170,10 @@ public final class ReadSettings {
         return ofObjects.computeIfAbsent(object, _ -> new HashSet<>());
     }
 
-    private void note(Pool pool, String namespace) {
+    /**
+     * Notes the fields of an operator's resources that tell the number and the labels of its pods.
+     */
+    private void notePool(Pool pool, String namespace) {
         for (Map<?, ?> object :
                 resources.in(pool.resource().type(), namespace).orElse(Map.of()).values()) {
             pool.ways()
@@ -175,7 +183,7 @@ public final class ReadSettings {
         }
     }
 
-    private static Stream<SettingSource> ofValues(Preset preset) {
+    private static Stream<SettingSource> sourcesOfNamedValues(Preset preset) {
         return preset.values().stream().flatMap(value -> value.from().stream());
     }
 
@@ -183,7 +191,7 @@ public final class ReadSettings {
      * Notes where these sources read for a database: in pods, in the items of {@code forEach}, or
      * in the operator's resources.
      */
-    private void note(RecognisedDatabase database, Stream<SettingSource> sources) {
+    private void noteSources(RecognisedDatabase database, Stream<SettingSource> sources) {
         DatabaseSettings whole = new DatabaseSettings(view, resources, database);
         // Paths and labels may have expressions, whose values depend on the pod or the item.
         List<DatabaseSettings> all = new ArrayList<>(List.of(whole));
@@ -191,29 +199,29 @@ public final class ReadSettings {
         for (Preset.PresetRole role : database.preset().roles()) {
             role.forEach().ifPresent(name -> all.addAll(whole.forEach(name, role.parts())));
         }
-        inItems(
+        noteInItems(
                 database,
                 whole,
                 part -> List.of(new Place(part, Optional.empty(), /* whole= */ false)));
         sources.forEach(source -> {
             if (source.isOfPods()) {
-                readPods(database, all, source).forEach(pod -> note(pod, source));
+                readPods(database, all, source).forEach(pod -> notePod(pod, source));
             } else if (source.isComputedForPods() && !source.of().isEmpty()) {
                 // The expression is computed for other pods, and may use any named value of these.
                 List<PodState> others = readPods(database, all, source);
-                ofValues(database.preset())
+                sourcesOfNamedValues(database.preset())
                         .filter(named -> named.isOfPods() && named.of().isEmpty())
-                        .forEach(named -> others.forEach(pod -> note(pod, named)));
+                        .forEach(named -> others.forEach(pod -> notePod(pod, named)));
             } else if (source.resource().equals(Optional.of(SettingSource.ITEM))) {
-                inItems(database, whole, part -> places(source, part, all));
+                noteInItems(database, whole, part -> placesOfPath(source, part, all));
             } else if (source.path().isPresent()) {
-                List<Place> read = places(source, List.of(), all);
+                List<Place> read = placesOfPath(source, List.of(), all);
                 objects(whole, source.resource()).forEach(object -> places(object).addAll(read));
             }
         });
     }
 
-    private static List<Place> places(
+    private static List<Place> placesOfPath(
             SettingSource source, List<ValuePath> part, List<DatabaseSettings> all) {
         String text = source.path().orElseThrow();
         // A path without an expression is the same for all settings.
@@ -227,7 +235,7 @@ public final class ReadSettings {
     }
 
     /** Notes places in all that roles of {@code forEach} are made for, by the way to each. */
-    private void inItems(
+    private void noteInItems(
             RecognisedDatabase database,
             DatabaseSettings whole,
             Function<List<ValuePath>, List<Place>> read) {
@@ -271,36 +279,38 @@ public final class ReadSettings {
                 .toList();
     }
 
-    private void note(PodState pod, SettingSource source) {
+    private void notePod(PodState pod, SettingSource source) {
         ofPods.computeIfAbsent(templates.getOrDefault(pod, pod), _ -> new HashSet<>()).add(source);
         source.file()
                 .ifPresent(file ->
                         pod.software()
                                 .configMaps()
                                 .forEach(name ->
-                                        entries(pod, name, file.asMatchPredicate(), source)));
+                                        noteConfigMapEntries(
+                                                pod, name, file.asMatchPredicate(), source)));
         source.env()
                 .ifPresent(name ->
                         pod.software()
                                 .containers()
-                                .forEach(each -> variable(pod, each, name, source)));
+                                .forEach(each -> noteVariable(pod, each, name, source)));
     }
 
-    private void variable(
+    private void noteVariable(
             PodState pod, Software.Container container, String name, SettingSource source) {
         if (container.env().get(name) instanceof Software.Value.InConfigMap(var from, var key)) {
-            entries(pod, from, key::equals, source);
+            noteConfigMapEntries(pod, from, key::equals, source);
         } else if (!container.env().containsKey(name)) {
             for (Software.EnvFrom from : container.envFrom()) {
                 from.configMap()
                         .ifPresent(it ->
-                                entries(pod, it, key -> name.equals(from.prefix() + key), source));
+                                noteConfigMapEntries(
+                                        pod, it, key -> name.equals(from.prefix() + key), source));
             }
         }
     }
 
     /** A ConfigMap without such an entry counts, too: it tells that the setting is not there. */
-    private void entries(
+    private void noteConfigMapEntries(
             PodState pod, String name, Predicate<String> wanted, SettingSource source) {
         resources
                 .in(PresetResources.Kind.CONFIG_MAP, pod.namespace())

@@ -1,7 +1,6 @@
 package dev.holdfast.presets.facts;
 
 import dev.holdfast.replica.DataVolume;
-import dev.holdfast.view.AcceptedRisks;
 import dev.holdfast.view.ClusterView;
 import java.util.LongSummaryStatistics;
 import java.util.Set;
@@ -16,7 +15,8 @@ import java.util.Set;
  * @param emptyDirs a pod whose pause is accepted may lose the data that no claim keeps
  * @param lossOf the pods or Deployments, {@code namespace/name}, whose last copy may go with a node
  *     that is replaced
- * @param checkedUntil as in {@link AcceptedRisks}
+ * @param checkedUntil the user has checked that the members whose volumes were created until this
+ *     time have all their data; in seconds since the epoch, or 0 without such a statement
  */
 public record DrainConsent(
         boolean pause, boolean emptyDirs, Set<String> lossOf, long checkedUntil) {

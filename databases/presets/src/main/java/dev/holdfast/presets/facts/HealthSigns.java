@@ -28,8 +28,9 @@ import java.util.function.Predicate;
  * Elasticsearch may say that its health is red. A preset names such signs, and this class reads
  * them from the pods and operators' resources of one namespace.
  *
- * <p>A sign has one of three effects: a Ready pod counts as down, a role can get no yes, or a dead
- * member no longer counts because others have taken over its data.
+ * <p>A sign has one of three effects: a Ready pod counts as down (the preset's {@code down}), a
+ * role can get no yes ({@code doubts}), or a dead member no longer counts because others have taken
+ * over its data ({@code out}).
  */
 public final class HealthSigns {
     /** A database's status may not yet know of a member that stopped less than this time before. */
@@ -99,28 +100,33 @@ public final class HealthSigns {
     void add(RecognisedDatabase database, DatabaseSettings settings) {
         Preset preset = database.preset();
         for (PodState pod : database.pods()) {
-            DatabaseSettings its = settings.of(List.of(pod));
-            if (preset.out().filter(sign -> isOut(sign, pod, its)).isPresent()) {
+            DatabaseSettings podSettings = settings.of(List.of(pod));
+            if (preset.out().filter(sign -> isOut(sign, pod, podSettings)).isPresent()) {
                 out.put(pod.name(), pod.unreadySince());
             }
             // Of several signs, one that holds despite a fresh report wins.
             preset.down().stream()
-                    .filter(sign -> pod.ready() && sign.when().holds(its))
+                    .filter(sign -> pod.ready() && sign.when().holds(podSettings))
                     .max(Comparator.comparing(Preset.Down::despiteReport))
                     .ifPresent(sign ->
                             down.put(
                                     pod.name(),
                                     new DatabaseFacts.Down(
                                             pod.uid(),
-                                            TextTemplate.text(sign.because(), its),
+                                            TextTemplate.text(sign.because(), podSettings),
                                             sign.despiteReport())));
         }
         preset.doubts().stream()
                 .filter(doubt -> doubt.when().holds(settings))
-                .forEach(doubt -> add(database, doubt, settings));
+                .forEach(doubt -> addDoubt(database, doubt, settings));
     }
 
-    private void add(RecognisedDatabase database, Preset.Doubt doubt, DatabaseSettings settings) {
+    /**
+     * Puts in doubt the roles of the pods that meet the doubt's condition {@code members}, or of
+     * all pods without that condition.
+     */
+    private void addDoubt(
+            RecognisedDatabase database, Preset.Doubt doubt, DatabaseSettings settings) {
         Uncertainty because =
                 new Uncertainty(
                         Uncertainty.As.BestCase, TextTemplate.text(doubt.because(), settings));

@@ -60,10 +60,10 @@ public final class PresetFacts {
     private final PresetResources resources;
     private final Others others;
     private final HealthSigns signs;
-    private final Map<String, Set<DatabaseNeed>> found = new HashMap<>();
+    private final Map<String, Set<DatabaseNeed>> neededDatabases = new HashMap<>();
     private final Map<String, List<String>> notFound = new HashMap<>();
     private final Map<String, ApiPromotion> promotions = new HashMap<>();
-    private final Map<String, Set<NeededPods>> pods = new HashMap<>();
+    private final Map<String, Set<NeededPods>> neededPods = new HashMap<>();
     private final Map<String, String> storageByVolume = new HashMap<>();
     private final Map<String, Set<String>> unread = new HashMap<>();
 
@@ -105,12 +105,12 @@ public final class PresetFacts {
         return new DatabaseFacts(
                 facts.signs.signs(),
                 new DatabaseFacts.Needs(
-                        listed(facts.found),
+                        listed(facts.neededDatabases),
                         facts.notFound,
                         facts.storageByVolume,
                         /* assumed= */ Map.of(),
                         facts.promotions,
-                        listed(facts.pods)),
+                        listed(facts.neededPods)),
                 listed(facts.unread),
                 /* pending= */ Set.of(),
                 RiskAcceptance.of(view, namespace, databases, resources, consent),
@@ -128,7 +128,7 @@ public final class PresetFacts {
      */
     private void add(RecognisedDatabase database) {
         Preset preset = database.preset();
-        preset.promotion().ifPresent(how -> addPromotion(database, how));
+        preset.promotion().ifPresent(promotes -> addPromotion(database, promotes));
         if (!preset.readsHealth() && preset.needs().isEmpty()) {
             return;
         }
@@ -141,12 +141,12 @@ public final class PresetFacts {
                     addProxy(database, policies, need);
                     continue;
                 }
-                List<DatabaseNeed> its =
+                List<DatabaseNeed> needed =
                         new DependencyFinder(others.offers, database, policies, need)
                                 .find(settings);
                 for (String policy : policies) {
-                    need(policy, its);
-                    if (its.isEmpty()) {
+                    addNeededDatabases(policy, needed);
+                    if (needed.isEmpty()) {
                         notFound.computeIfAbsent(policy, _ -> new ArrayList<>()).add(need.what());
                     }
                 }
@@ -154,11 +154,15 @@ public final class PresetFacts {
         }
     }
 
+    /**
+     * Records the pods that clients connect through, such as Pgpool. They share the labels in
+     * {@code same} with the database, and {@code like} matches their name or the value of a label.
+     */
     private void addProxy(RecognisedDatabase database, Set<String> policies, Preset.Need need) {
         Map<String, String> same = new HashMap<>(database.pods().getFirst().labels());
         same.keySet().retainAll(need.same());
         policies.forEach(policy ->
-                need(
+                addNeededPods(
                         policy,
                         new NeededPods(
                                 need.what(),
@@ -185,7 +189,7 @@ public final class PresetFacts {
                         .distinct()
                         .toList();
         if (installed.size() == 1) {
-            database.policies(view).forEach(policy -> need(policy, installed.getFirst()));
+            database.policies(view).forEach(policy -> addNeededPods(policy, installed.getFirst()));
         }
     }
 
@@ -194,27 +198,28 @@ public final class PresetFacts {
      * step down without the API server. Patroni's {@code failsafe_mode} decides that, or else
      * CloudNativePG's isolation check.
      */
-    private void addPromotion(RecognisedDatabase database, Preset.Promotes how) {
+    private void addPromotion(RecognisedDatabase database, Preset.Promotes promotes) {
         DatabaseSettings settings = new DatabaseSettings(view, resources, database);
-        if (how.when().map(when -> when.holds(settings)).orElse(true)) {
+        if (promotes.when().map(when -> when.holds(settings)).orElse(true)) {
             ApiPromotion promotion =
                     new ApiPromotion(
                             database.pods().stream()
-                                    .filter(pod -> how.primary().holds(settings.of(List.of(pod))))
+                                    .filter(pod ->
+                                            promotes.primary().holds(settings.of(List.of(pod))))
                                     .map(PodState::name)
                                     .collect(Collectors.toSet()),
-                            how.failsafe()
+                            promotes.failsafe()
                                     .map(setting -> stepsDown(setting.value(settings)))
                                     .or(() ->
-                                            how.isolationCheck()
+                                            promotes.isolationCheck()
                                                     .filter(on -> on.holds(settings))
                                                     .map(_ ->
                                                             ApiPromotion.StepsDown
                                                                     .WITHOUT_ANY_MEMBER))
                                     .orElse(ApiPromotion.StepsDown.NEVER),
-                            how.operator());
+                            promotes.operator());
             database.policies(view).forEach(policy -> promotions.put(policy, promotion));
-            how.operator().ifPresent(image -> addOperator(database, image));
+            promotes.operator().ifPresent(image -> addOperator(database, image));
         }
     }
 
@@ -239,20 +244,20 @@ public final class PresetFacts {
         };
     }
 
-    private void need(String policy, List<DatabaseNeed> needs) {
+    private void addNeededDatabases(String policy, List<DatabaseNeed> needs) {
         if (!needs.isEmpty()) {
-            found.computeIfAbsent(policy, _ -> new LinkedHashSet<>()).addAll(needs);
+            neededDatabases.computeIfAbsent(policy, _ -> new LinkedHashSet<>()).addAll(needs);
         }
     }
 
-    private void need(String policy, NeededPods needed) {
-        pods.computeIfAbsent(policy, _ -> new LinkedHashSet<>()).add(needed);
+    private void addNeededPods(String policy, NeededPods needed) {
+        neededPods.computeIfAbsent(policy, _ -> new LinkedHashSet<>()).add(needed);
     }
 
     /** Records which storage systems and driver pods each policy needs for its members' volumes. */
     private void addStorage() {
         // Volumes of one StorageClass say the same.
-        Map<Map<String, String>, List<DatabaseNeed>> known = new HashMap<>();
+        Map<Map<String, String>, List<DatabaseNeed>> needsByAttributes = new HashMap<>();
         for (PolicyMembers policy : view.policies(namespace)) {
             for (RoleMembers role : policy.roles()) {
                 role.all()
@@ -262,14 +267,19 @@ public final class PresetFacts {
                                             OF_DRIVERS
                                                     .getOrDefault(driver, List.of())
                                                     .forEach(needed ->
-                                                            need(policy.policy().key(), needed)));
+                                                            addNeededPods(
+                                                                    policy.policy().key(),
+                                                                    needed)));
                             for (PodState.Mount mount : pod.claims()) {
                                 Optional.ofNullable(view.claim(namespace, mount.claim()))
                                         .flatMap(ClaimState::volume)
                                         .map(view::volume)
                                         .filter(PresetFacts::mayBeInClusterStorage)
                                         .ifPresent(volume ->
-                                                addVolume(policy.policy().key(), volume, known));
+                                                addVolume(
+                                                        policy.policy().key(),
+                                                        volume,
+                                                        needsByAttributes));
                             }
                         });
             }
@@ -288,7 +298,9 @@ public final class PresetFacts {
     }
 
     private void addVolume(
-            String policy, VolumeState volume, Map<Map<String, String>, List<DatabaseNeed>> known) {
+            String policy,
+            VolumeState volume,
+            Map<Map<String, String>, List<DatabaseNeed>> needsByAttributes) {
         List<InClusterStorage> storage =
                 others.storage.isEmpty()
                         ? InClusterStorage.namespaceOf(volume)
@@ -302,13 +314,13 @@ public final class PresetFacts {
         Map<String, String> names = new HashMap<>(volume.attributes());
         names.put("driver", volume.driver());
         List<DatabaseNeed> needs =
-                known.computeIfAbsent(
+                needsByAttributes.computeIfAbsent(
                         names,
                         _ ->
                                 storage.stream()
                                         .flatMap(keeper -> keeper.neededBy(names).stream())
                                         .toList());
-        need(policy, needs);
+        addNeededDatabases(policy, needs);
         needs.stream()
                 .findFirst()
                 .ifPresent(first ->

@@ -75,9 +75,9 @@ public final class NewPods {
                             .anyMatch(selector -> selector.matches(pod.labels()));
         }
         ClusterView view = viewWith(owner);
-        Optional<String> said = Workload.annotation(view, PresetResources.NONE, pod);
-        if (said.isPresent()) {
-            return WITH_POLICY.contains(said.get().strip().toLowerCase(Locale.ROOT));
+        Optional<String> dataAnnotation = Workload.annotation(view, PresetResources.NONE, pod);
+        if (dataAnnotation.isPresent()) {
+            return WITH_POLICY.contains(dataAnnotation.get().strip().toLowerCase(Locale.ROOT));
         }
         boolean stateless =
                 pod.owner().map(its -> StatelessPods.OWNERS.contains(its.kind())).orElse(true);
@@ -132,6 +132,10 @@ public final class NewPods {
         return presets.stream().flatMap(NewPods::initializers).distinct().toList();
     }
 
+    /**
+     * Returns the {@code initializers} of a preset's roles: selectors for the Jobs' pods that fill
+     * a member's volume.
+     */
     private static Stream<LabelSelector> initializers(Preset preset) {
         return preset.roles().stream()
                 .flatMap(role ->
@@ -148,6 +152,7 @@ public final class NewPods {
                 .isPresent();
     }
 
+    /** Gives {@link #ANY} to the labels that identify one database, the preset's {@code each}. */
     private static Map<String, String> anyDatabase(Preset preset) {
         return preset.each().stream().collect(Collectors.toMap(Function.identity(), _ -> ANY));
     }

@@ -108,8 +108,9 @@ final class SteadyState {
         if (moving.isEmpty()) {
             return;
         }
-        // The role that sizeOf names selects the pods that start with the labels, such as the
-        // leaders of a Redis Cluster. Without such a role, all pods get them.
+        // sizeOf names another role, from which this one takes its size. That role selects the
+        // pods that start with the labels, such as the leaders of a Redis Cluster. Without such a
+        // role, all pods get them.
         Map<String, String> start =
                 database.preset().roles().stream()
                         .filter(other -> role.sizeOf().equals(Optional.of(other.name())))

@@ -32,6 +32,11 @@ import java.util.stream.Stream;
  * in these expressions their values, for some pods of one database. A name is looked up among the
  * labels that identify the database, then the values set by {@link #with}, then the preset's {@code
  * values}, then the built-in names such as {@code members}.
+ *
+ * <p>A value is read from a <em>source</em>: one place, such as a {@code path} in the operator's
+ * resource or a variable of the pods. A source with {@code of} reads the pods with those labels in
+ * place of the members. A role with {@code forEach} is repeated for each object of a kind, such as
+ * each KafkaTopic, or for parts of each object; that object or part is the <em>item</em>.
  */
 public final class DatabaseSettings implements ExpressionNames {
     /** The built-in names, which are neither labels nor values of the preset. */
@@ -170,14 +175,14 @@ public final class DatabaseSettings implements ExpressionNames {
                 .orElse(Map.of())
                 .forEach((name, object) -> {
                     if (parts.isEmpty()) {
-                        all.add(about(new Item(resource, name, object, "", object)));
+                        all.add(forItem(new Item(resource, name, object, "", object)));
                     }
                     for (int i = 0; i < parts.size(); i++) {
                         List<Object> found = paths.get(i).readAll(object);
                         for (int n = 0; n < found.size(); n++) {
                             String where = parts.get(i) + (found.size() > 1 ? "[" + n + "]" : "");
                             if (found.get(n) instanceof Map<?, ?> part) {
-                                all.add(about(new Item(resource, name, object, where, part)));
+                                all.add(forItem(new Item(resource, name, object, where, part)));
                             }
                         }
                     }
@@ -196,7 +201,7 @@ public final class DatabaseSettings implements ExpressionNames {
                 .map(kind -> SourceValue.unlisted(resources, kind, database.namespace()).cause());
     }
 
-    private DatabaseSettings about(Item one) {
+    private DatabaseSettings forItem(Item one) {
         return new DatabaseSettings(
                 view, resources, database, pods, given, Optional.of(one), trace, labelled);
     }
@@ -230,10 +235,11 @@ public final class DatabaseSettings implements ExpressionNames {
                         .findFirst();
             }
         }
-        return own(name).map(it -> it instanceof Integer number ? (Object) number.longValue() : it);
+        return builtIn(name)
+                .map(it -> it instanceof Integer number ? (Object) number.longValue() : it);
     }
 
-    private Optional<?> own(String name) {
+    private Optional<?> builtIn(String name) {
         Optional<PodState> only =
                 pods.size() == 1 ? Optional.of(pods.getFirst()) : Optional.empty();
         return switch (name) {
@@ -264,7 +270,8 @@ public final class DatabaseSettings implements ExpressionNames {
      * Reads the value of one source; empty when there is none, or one that the preset does not
      * expect.
      *
-     * @param forRole whether it is for {@code read}, which expects small numbers by default
+     * @param forRole whether it is for a role's {@code read}, the settings that fill in the role,
+     *     which expects small numbers by default
      */
     public Optional<Object> read(SettingSource source, boolean forRole) {
         if (!source.when().map(when -> when.holds(this)).orElse(true)) {
@@ -291,6 +298,7 @@ public final class DatabaseSettings implements ExpressionNames {
      * disagree or the value is unexpected, the result is empty and the trace gets the cause.
      */
     private Optional<Object> value(SettingSource source, boolean forRole) {
+        // The regular expression in the field "is" limits the values that count.
         boolean checked = forRole || source.is().isPresent();
         if (source.path().isEmpty() && !source.isOfPods() && !source.isComputedForPods()) {
             // A source with only a condition has the value true.
@@ -347,7 +355,7 @@ public final class DatabaseSettings implements ExpressionNames {
     private List<SourceValue> inPods(SettingSource source) {
         List<PodState> asked = pods;
         if (!source.of().isEmpty()) {
-            asked = labelled.computeIfAbsent(labels(source), this::having);
+            asked = labelled.computeIfAbsent(labels(source), this::podsWithLabels);
         }
         if (source.isComputedForPods()) {
             return asked.stream().map(pod -> computed(source, pod)).toList();
@@ -358,7 +366,7 @@ public final class DatabaseSettings implements ExpressionNames {
         return (source.file().isPresent() ? seen.distinct() : seen).toList();
     }
 
-    private List<PodState> having(Map<String, String> labels) {
+    private List<PodState> podsWithLabels(Map<String, String> labels) {
         return view.pods(database.namespace(), new LabelSelector(labels, List.of())).stream()
                 .filter(pod -> PolicyMembers.counts(pod) && !database.bystanders().contains(pod))
                 .sorted(Comparator.comparing(PodState::name))
@@ -390,6 +398,10 @@ public final class DatabaseSettings implements ExpressionNames {
         return new SourceValue.Read(SourceValues.printable(origin), texts(source, path, one.part));
     }
 
+    /**
+     * Reads a source's {@code path} in the item, in the objects of the kind that the source names,
+     * or else in the database's own resource.
+     */
     private List<SourceValue> inObjects(SettingSource source) {
         if (source.resource().equals(Optional.of(SettingSource.ITEM))) {
             return item
@@ -439,12 +451,20 @@ public final class DatabaseSettings implements ExpressionNames {
         }
     }
 
+    /**
+     * Returns the text at a path, or each item there if the source combines several values ({@code
+     * take}), as by their sum.
+     */
     private static List<String> texts(SettingSource source, ValuePath path, Map<?, ?> object) {
         return source.take().isEmpty()
                 ? List.of(path.text(object))
                 : path.readAll(object).stream().map(String::valueOf).toList();
     }
 
+    /**
+     * Returns the entry of this name in the preset's {@code resources}, or else the database's own
+     * {@code resource}.
+     */
     public Preset.Resource resource(Optional<String> name) {
         Preset preset = database.preset();
         return name.map(preset.resources()::get).or(preset::resource).orElseThrow();
@@ -462,6 +482,8 @@ public final class DatabaseSettings implements ExpressionNames {
                         return all;
                     }
                     Map<String, Map<?, ?>> found = new LinkedHashMap<>();
+                    // key is the path to a field with the database's name, for objects that
+                    // have names of their own.
                     if (kind.key().isPresent()) {
                         ValuePath key = ValuePath.of(kind.key().get());
                         found.putAll(all);

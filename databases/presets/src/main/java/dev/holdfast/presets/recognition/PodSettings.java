@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 record PodSettings(PodState pod, PresetResources resources) {
     static final String PODS = "the pods";
 
+    /** Reads the one place that a preset's source names, such as {@code env: ACME_COPIES}. */
     SourceValue read(SettingSource source) {
         if (source.label().isPresent()) {
             return ofPod(Stream.ofNullable(pod.labels().get(source.label().get())));
@@ -44,15 +45,16 @@ record PodSettings(PodState pod, PresetResources resources) {
             return file(source.file().get());
         }
         return source.image().isPresent()
-                ? found(source.image().get(), Container::image)
-                : found(source.argument().orElseThrow(), it -> String.join(" ", it.arguments()));
+                ? firstGroup(source.image().get(), Container::image)
+                : firstGroup(
+                        source.argument().orElseThrow(), it -> String.join(" ", it.arguments()));
     }
 
     private static SourceValue ofPod(Stream<String> texts) {
         return new SourceValue.Read(PODS, texts.toList());
     }
 
-    private SourceValue found(Pattern pattern, Function<Container, String> text) {
+    private SourceValue firstGroup(Pattern pattern, Function<Container, String> text) {
         return ofPod(
                 pod.software().containers().stream()
                         .map(text.andThen(pattern::matcher))
@@ -75,7 +77,8 @@ record PodSettings(PodState pod, PresetResources resources) {
     private SourceValue variable(Container container, String name) {
         return switch (container.env().get(name)) {
             case Value.Text(String text) -> ofPod(Stream.of(text));
-            case Value.InConfigMap(String configMap, String key) -> entries(configMap, key::equals);
+            case Value.InConfigMap(String configMap, String key) ->
+                    configMapEntries(configMap, key::equals);
             case Value.Hidden _ -> hidden(name);
             case null -> inherited(container, name);
         };
@@ -90,7 +93,9 @@ record PodSettings(PodState pod, PresetResources resources) {
             if (name.startsWith(from.prefix())) {
                 String key = name.substring(from.prefix().length());
                 SourceValue seen =
-                        from.configMap().map(it -> entries(it, key::equals)).orElse(hidden(name));
+                        from.configMap()
+                                .map(it -> configMapEntries(it, key::equals))
+                                .orElse(hidden(name));
                 if (!(seen instanceof SourceValue.Read read && read.texts().isEmpty())) {
                     return seen;
                 }
@@ -111,7 +116,7 @@ record PodSettings(PodState pod, PresetResources resources) {
     private SourceValue file(Pattern key) {
         List<SourceValue> all =
                 pod.software().configMaps().stream()
-                        .map(name -> entries(name, key.asMatchPredicate()))
+                        .map(name -> configMapEntries(name, key.asMatchPredicate()))
                         .filter(seen ->
                                 !(seen instanceof SourceValue.Read read && read.texts().isEmpty()))
                         .toList();
@@ -128,7 +133,7 @@ record PodSettings(PodState pod, PresetResources resources) {
         return read.stream().findFirst().map(first -> new SourceValue.Read(first.origin(), texts));
     }
 
-    private SourceValue entries(String name, Predicate<String> wanted) {
+    private SourceValue configMapEntries(String name, Predicate<String> wanted) {
         String origin = "ConfigMap " + pod.namespace() + "/" + name;
         Optional<Map<String, Map<?, ?>>> all =
                 resources.including(PresetResources.Kind.CONFIG_MAP, pod.namespace(), name);

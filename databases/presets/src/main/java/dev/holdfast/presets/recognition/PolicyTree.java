@@ -45,7 +45,10 @@ public final class PolicyTree {
         return document;
     }
 
-    /** The selector of a preset for one database, with the values of {@link Preset#each}. */
+    /**
+     * The selector of a preset for one database, given the values of the labels that identify it
+     * ({@link Preset#each}).
+     */
     public static Map<String, Object> selector(Preset preset, Map<String, String> labels) {
         Map<String, Object> own =
                 TextTemplate.tree(preset.selector(), name -> Optional.ofNullable(labels.get(name)));

@@ -15,10 +15,11 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
 /**
- * When a {@link Pool} of an operator's pods shrinks or is removed, the operator may leave the
- * claims behind. They look like the claims of members whose pods are missing, so the database would
- * seem to have members down. Only the operator's resource tells the two apart, and this class uses
- * it to find the leftover claims.
+ * A {@link Pool} is a set of pods whose number stands in an operator's resource, such as a Strimzi
+ * KafkaNodePool. When a pool shrinks or is removed, the operator may leave the claims behind. They
+ * look like the claims of members whose pods are missing, so the database would seem to have
+ * members down. Only the operator's resource tells the two apart, and this class uses it to find
+ * the leftover claims.
  */
 public final class PoolClaims {
     /**
@@ -55,16 +56,16 @@ public final class PoolClaims {
         boolean wantsPods = false;
         List<ClaimState> left = new ArrayList<>();
         // Each pool takes its pods and claims out of the lists, so those of no known pool remain.
-        for (Pool kind : database.preset().pools()) {
+        for (Pool entry : database.preset().pools()) {
             Optional<Map<String, Map<?, ?>>> objects =
-                    resources.in(kind.resource().type(), namespace);
+                    resources.in(entry.resource().type(), namespace);
             for (Map.Entry<String, Map<?, ?>> object : objects.orElse(Map.of()).entrySet()) {
-                for (Pool.Sized pool : kind.of(object.getKey(), object.getValue())) {
-                    List<PodState> its =
+                for (Pool.Sized pool : entry.of(object.getKey(), object.getValue())) {
+                    List<PodState> poolPods =
                             pods.stream().filter(pod -> pool.has(pod.labels())).toList();
                     // A pool is this database's if it has one of its pods, or would make pods with
                     // its labels.
-                    if (!its.isEmpty()
+                    if (!poolPods.isEmpty()
                             || (!pool.labels().isEmpty() && selector.matches(pool.allLabels()))) {
                         wantsPods |= pool.replicas() > 0;
                         left.addAll(
@@ -72,16 +73,16 @@ public final class PoolClaims {
                                         idle.stream()
                                                 .filter(claim -> pool.has(claim.labels()))
                                                 .toList(),
-                                        its,
+                                        poolPods,
                                         pool.replicas()));
                         // A claim that does not name its pool may be of this one.
                         idle.removeIf(claim ->
                                 pool.has(claim.labels())
-                                        || (pool.replicas() > its.size()
+                                        || (pool.replicas() > poolPods.size()
                                                 && !claim.labels()
                                                         .keySet()
                                                         .containsAll(pool.selector().keySet())));
-                        pods.removeAll(its);
+                        pods.removeAll(poolPods);
                     }
                 }
             }

@@ -20,8 +20,10 @@ import java.util.stream.Stream;
  * namespace {@code db}. A preset describes the databases of one operator or chart. The database may
  * or may not have a policy.
  *
- * @param labels the values of {@link Preset#each}, in its order
- * @param apart the value of {@link Preset.Match#apart}, or nothing
+ * @param labels the labels that identify the database, such as {@code strimzi.io/cluster=bus}, in
+ *     the order of {@link Preset#each}
+ * @param apart tells databases with the same labels apart: the value of the expression {@link
+ *     Preset.Match#apart}, or empty
  * @param pods sorted by name
  * @param bystanders the pods that have the database's labels and are no members, such as exporters
  */

@@ -42,8 +42,8 @@ public final class Recognition {
     private final List<Matcher> matchers;
     private final Consumer<RecognisedDatabase> refused;
     private final Map<List<Object>, RecognisedDatabase> found = new LinkedHashMap<>();
-    private final Map<List<Object>, List<Matcher>> byKeys = new HashMap<>();
-    private final Map<List<Object>, List<Matcher>> byLooks = new HashMap<>();
+    private final Map<List<Object>, List<Matcher>> matchersByLabelKeys = new HashMap<>();
+    private final Map<List<Object>, List<Matcher>> matchersByLabels = new HashMap<>();
 
     private Recognition(
             ClusterView view,
@@ -107,13 +107,13 @@ public final class Recognition {
      * pods of a Deployment have the same.
      */
     private List<Matcher> candidates(PodState pod) {
-        if (byLooks.size() > MOST_REMEMBERED) {
-            byLooks.clear();
+        if (matchersByLabels.size() > MOST_REMEMBERED) {
+            matchersByLabels.clear();
             matchers.forEach(Matcher::trim);
         }
         List<String> images =
                 pod.software().containers().stream().map(Software.Container::image).toList();
-        return byLooks.computeIfAbsent(
+        return matchersByLabels.computeIfAbsent(
                 List.of(pod.labels(), images),
                 _ -> possible(pod, images).stream().filter(it -> it.selects(pod)).toList());
     }
@@ -123,10 +123,10 @@ public final class Recognition {
      * of its own, because the pods of a StatefulSet differ in the values of their labels.
      */
     private List<Matcher> possible(PodState pod, List<String> images) {
-        if (byKeys.size() > MOST_REMEMBERED) {
-            byKeys.clear();
+        if (matchersByLabelKeys.size() > MOST_REMEMBERED) {
+            matchersByLabelKeys.clear();
         }
-        return byKeys.computeIfAbsent(
+        return matchersByLabelKeys.computeIfAbsent(
                 List.of(pod.labels().keySet(), images),
                 _ -> matchers.stream().filter(matcher -> matcher.mayKnow(pod)).toList());
     }
@@ -155,7 +155,10 @@ public final class Recognition {
     /** Tests pods against one preset. It is tried on every pod, so the cheap tests come first. */
     private final class Matcher {
         final Preset preset;
-        private final Map<String, String> fixed = new HashMap<>();
+
+        /** The labels of the preset's selector whose values have no {@code <placeholder>}. */
+        private final Map<String, String> fixedLabels = new HashMap<>();
+
         private final Optional<Pattern> image;
         private final Map<Map<String, String>, LabelSelector> selectors = new HashMap<>();
         private @Nullable Boolean templated;
@@ -165,15 +168,18 @@ public final class Recognition {
 
             this.image = preset.match().flatMap(Preset.Match::image).map(Recognition::imagePattern);
             if (preset.selector().get("matchLabels") instanceof Map<?, ?> labels) {
-                labels.forEach(
-                        (key, value) -> fixed.put(String.valueOf(key), String.valueOf(value)));
-                fixed.values().removeIf(value -> value.contains("<"));
+                labels.forEach((key, value) ->
+                        fixedLabels.put(String.valueOf(key), String.valueOf(value)));
+                fixedLabels.values().removeIf(value -> value.contains("<"));
             }
         }
 
-        /** The values of {@link Preset#each}; null when the pod lacks a label. */
+        /**
+         * Returns the pod's values of the labels that identify a database ({@link Preset#each});
+         * null when the pod lacks one of them, or a fixed label.
+         */
         @Nullable Map<String, String> labels(PodState pod) {
-            for (Map.Entry<String, String> label : fixed.entrySet()) {
+            for (Map.Entry<String, String> label : fixedLabels.entrySet()) {
                 if (!label.getValue().equals(pod.labels().get(label.getKey()))) {
                     return null;
                 }
@@ -200,7 +206,7 @@ public final class Recognition {
         boolean mayKnow(PodState pod) {
             Set<String> keys = pod.labels().keySet();
             return keys.containsAll(preset.each())
-                    && keys.containsAll(fixed.keySet())
+                    && keys.containsAll(fixedLabels.keySet())
                     && image.map(pattern -> runs(pod, pattern)).orElse(true);
         }
 
@@ -239,6 +245,10 @@ public final class Recognition {
                             .orElse(true);
         }
 
+        /**
+         * Whether the pod has the kind of owner, and meets the condition, that the preset's {@code
+         * match} asks for.
+         */
         boolean fits(PodState pod, Map<String, String> labels) {
             return preset.match().map(match -> fits(match, pod, labels)).orElse(true);
         }
@@ -255,6 +265,10 @@ public final class Recognition {
                     && match.when().map(when -> holds(when, pod, labels)).orElse(true);
         }
 
+        /**
+         * Evaluates {@code match.apart} for a pod. Pods with the same labels and different results
+         * are different databases.
+         */
         String apart(PodState pod, Map<String, String> labels) {
             return preset.match()
                     .flatMap(Preset.Match::apart)

@@ -21,6 +21,10 @@ import java.util.stream.Stream;
  * A database that is scaled to zero or hibernated has no pods, but its disks still hold its data.
  * Presets recognise a database only by its pods. So this class makes up the pods that a stopped
  * database would have, from its StatefulSets or its operator's resource, and its claims.
+ *
+ * <p>A <em>pool</em> is a set of pods whose number stands in an operator's resource, such as the
+ * {@code spec.instances} of a CloudNativePG Cluster. A {@link Pool} is the preset's entry that says
+ * where, and a {@link Pool.Sized} is one pool in the cluster.
  */
 public final class StoppedPods {
     /** The most pods to make up for one StatefulSet or pool. */
@@ -64,13 +68,13 @@ public final class StoppedPods {
                                 view.pods(namespace).stream().filter(PolicyMembers::counts),
                                 absent.stream())
                         .toList();
-        Set<PodState> rest = new LinkedHashSet<>(all);
+        Set<PodState> unrecognised = new LinkedHashSet<>(all);
         List<List<PodState>> databases = new ArrayList<>();
         for (RecognisedDatabase database : Recognition.of(view, all, presets, resources)) {
             databases.add(database.pods());
-            database.pods().forEach(rest::remove);
+            database.pods().forEach(unrecognised::remove);
         }
-        Workload.of(rest).forEach(workload -> databases.add(workload.pods()));
+        Workload.of(unrecognised).forEach(workload -> databases.add(workload.pods()));
         return databases.stream()
                 .filter(Set.copyOf(absent)::containsAll)
                 .flatMap(List::stream)
@@ -97,13 +101,14 @@ public final class StoppedPods {
 
     /**
      * Makes up the pods of an operator's pools that have none. The operator's resources are asked
-     * for only where a claim or a finished pod has the preset's labels.
+     * for only where a claim or a finished pod has the labels of the preset's {@code each}, whose
+     * values identify one database, such as {@code cnpg.io/cluster}.
      */
     private static List<PodState> ofPools(
             ClusterView view, String namespace, Preset preset, PresetResources resources) {
         List<PodState> pods = view.pods(namespace);
         List<ClaimState> idle = view.idleClaims(namespace);
-        List<Map<String, String>> traces =
+        List<Map<String, String>> leftoverLabels =
                 Stream.concat(
                                 idle.stream().map(ClaimState::labels),
                                 pods.stream()
@@ -111,38 +116,52 @@ public final class StoppedPods {
                                         .map(PodState::labels))
                         .filter(labels -> labels.keySet().containsAll(preset.each()))
                         .toList();
+        if (leftoverLabels.isEmpty()) {
+            return List.of();
+        }
         List<PodState> absent = new ArrayList<>();
-        for (Pool kind : traces.isEmpty() ? List.<Pool>of() : preset.pools()) {
-            resources
-                    .in(kind.resource().type(), namespace)
-                    .orElse(Map.of())
-                    .forEach((name, object) -> {
-                        for (Pool.Sized pool : kind.of(name, object)) {
-                            if (!pool.labels().isEmpty()
-                                    && traces.stream()
-                                            .anyMatch(labels -> isOf(preset, pool, labels))
-                                    && pods.stream()
-                                            .noneMatch(pod ->
-                                                    PolicyMembers.counts(pod)
-                                                            && pool.has(pod.labels()))) {
-                                absent.addAll(
-                                        members(
-                                                kind,
-                                                pool,
-                                                namespace,
-                                                absent.size(),
-                                                idle.stream()
-                                                        .filter(claim ->
-                                                                isOf(preset, pool, claim.labels()))
-                                                        .toList()));
-                            }
-                        }
-                    });
+        for (Pool entry : preset.pools()) {
+            Map<String, Map<?, ?>> objects =
+                    resources.in(entry.resource().type(), namespace).orElse(Map.of());
+            objects.forEach((name, object) -> {
+                for (Pool.Sized pool : entry.of(name, object)) {
+                    if (isStopped(preset, pool, leftoverLabels, pods)) {
+                        List<ClaimState> claims =
+                                idle.stream()
+                                        .filter(claim ->
+                                                isOfSameDatabase(preset, pool, claim.labels()))
+                                        .toList();
+                        absent.addAll(members(entry, pool, namespace, absent.size(), claims));
+                    }
+                }
+            });
         }
         return absent;
     }
 
-    private static boolean isOf(Preset preset, Pool.Sized pool, Map<String, String> labels) {
+    /**
+     * Whether a pool has no pod, and its database has left a claim or a finished pod. The pool also
+     * needs {@code labels}: the labels of its pods beyond its selector, without which no pod can be
+     * made up.
+     */
+    private static boolean isStopped(
+            Preset preset,
+            Pool.Sized pool,
+            List<Map<String, String>> leftoverLabels,
+            List<PodState> pods) {
+        return !pool.labels().isEmpty()
+                && leftoverLabels.stream()
+                        .anyMatch(labels -> isOfSameDatabase(preset, pool, labels))
+                && pods.stream()
+                        .noneMatch(pod -> PolicyMembers.counts(pod) && pool.has(pod.labels()));
+    }
+
+    /**
+     * Whether these labels and those of the pool's pods agree in each label that identifies a
+     * database.
+     */
+    private static boolean isOfSameDatabase(
+            Preset preset, Pool.Sized pool, Map<String, String> labels) {
         return preset.each().stream()
                 .allMatch(key -> labels.getOrDefault(key, "").equals(pool.allLabels().get(key)));
     }
@@ -152,12 +171,16 @@ public final class StoppedPods {
      * would count as one more member.
      */
     private static List<PodState> members(
-            Pool kind, Pool.Sized pool, String namespace, int first, List<ClaimState> claims) {
+            Pool entry,
+            Pool.Sized pool,
+            String namespace,
+            int firstNumber,
+            List<ClaimState> claims) {
         return IntStream.range(0, (int) Math.min(pool.replicas(), MOST))
                 .mapToObj(i ->
-                        pool.pod(kind.resource().type(), namespace)
+                        pool.pod(entry.resource().type(), namespace)
                                 .with(pod -> {
-                                    pod.name = pool.object() + "-stopped-" + (first + i);
+                                    pod.name = pool.object() + "-stopped-" + (firstNumber + i);
                                     pod.claims =
                                             claims.stream()
                                                     .limit(i == 0 ? claims.size() : 0)

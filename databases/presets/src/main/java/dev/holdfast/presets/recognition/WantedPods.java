@@ -28,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  * being scaled away. This class gives the pods of one namespace as the specs of their StatefulSets,
  * Deployments and operators' resources want them. It makes up the missing pods, and leaves out the
  * surplus ones.
+ *
+ * <p>A <em>pool</em> is a set of pods whose number stands in an operator's resource, such as the
+ * {@code spec.instances} of a CloudNativePG Cluster. A {@link Pool} is the preset's entry that says
+ * where, and a {@link Pool.Sized} is one pool in the cluster.
  */
 public final class WantedPods {
     static final PresetResources.Kind STATEFUL_SET =
@@ -49,14 +53,18 @@ public final class WantedPods {
     /** Whose spec counts a pod, by the pod's name. */
     private final Map<String, Owner> owners = new HashMap<>();
 
+    /** The pods that exist, and that their owners no longer want. */
     private final List<PodState> leaving = new ArrayList<>();
 
     /** The StatefulSets that are scaled to zero, and still have claims. */
     private final List<StatefulSetState> emptied = new ArrayList<>();
 
-    private final List<PodState> ofPools = new ArrayList<>();
-    private final Set<String> pooled = new HashSet<>();
-    private int added;
+    private final List<PodState> madeUpForPools = new ArrayList<>();
+
+    /** The names of all pods, real or made up, that a pool has counted so far. */
+    private final Set<String> countedByPools = new HashSet<>();
+
+    private int madeUpCount;
 
     /** An object whose spec says how many pods there are. */
     public record Owner(PresetResources.Kind kind, String name) {
@@ -82,7 +90,7 @@ public final class WantedPods {
                 .forEach(pod -> pods.put(pod.name(), pod));
         view.statefulSets(namespace).stream()
                 .sorted(Comparator.comparing(StatefulSetState::name))
-                .forEach(this::add);
+                .forEach(this::addStatefulSet);
         view.pods(namespace).stream()
                 .filter(pod ->
                         Workload.statefulSet(view, pod)
@@ -92,7 +100,7 @@ public final class WantedPods {
         addDeployments();
         presets.stream()
                 .filter(preset -> !preset.pools().isEmpty() && isSeen(preset))
-                .forEach(preset -> preset.pools().forEach(pool -> add(preset, pool)));
+                .forEach(preset -> preset.pools().forEach(entry -> addPools(preset, entry)));
         pods.values().removeIf(pod -> pod.terminating() && !owners.containsKey(pod.name()));
     }
 
@@ -103,7 +111,7 @@ public final class WantedPods {
 
     /** Returns the made-up pods that stand for the missing pods of operators' pools. */
     public List<PodState> ofPools() {
-        return ofPools;
+        return madeUpForPools;
     }
 
     /** Returns the object whose spec counts a pod; empty where there is none. */
@@ -120,7 +128,7 @@ public final class WantedPods {
                                         && FormerMembers.isStopped(view, policy, set));
     }
 
-    private void add(StatefulSetState set) {
+    private void addStatefulSet(StatefulSetState set) {
         PodState first = set.pod(0);
         if (set.replicas() == 0
                 && first.claims().stream()
@@ -141,7 +149,7 @@ public final class WantedPods {
                         set.template().software().containers().isEmpty()
                                 ? now
                                 : now.with(pod -> pod.software = set.template().software());
-            } else if (added++ >= MOST_ADDED && i > 0) {
+            } else if (madeUpCount++ >= MOST_ADDED && i > 0) {
                 return;
             }
             pods.put(next.name(), next);
@@ -156,20 +164,21 @@ public final class WantedPods {
                 .forEach(pod ->
                         byName.computeIfAbsent(Workload.name(pod), _ -> new ArrayList<>())
                                 .add(pod));
-        byName.forEach((name, its) -> {
-            if (Workload.deployment(resources, its.getFirst()).map(REPLICAS::read).orElse("")
+        byName.forEach((name, existing) -> {
+            if (Workload.deployment(resources, existing.getFirst()).map(REPLICAS::read).orElse("")
                     instanceof Number count) {
                 resize(
                         new Owner(PresetResources.Kind.DEPLOYMENT, name),
-                        its,
-                        its.getFirst(),
+                        existing,
+                        existing.getFirst(),
                         count.longValue());
             }
         });
     }
 
     /**
-     * Whether a pod or an unused claim has the preset's labels. Only then are the operator's
+     * Whether a pod or an unused claim has the labels of the preset's {@code each}, whose values
+     * identify one database, such as {@code cnpg.io/cluster}. Only then are the operator's
      * resources asked for.
      */
     private boolean isSeen(Preset preset) {
@@ -179,11 +188,13 @@ public final class WantedPods {
                 .anyMatch(labels -> labels.keySet().containsAll(preset.each()));
     }
 
-    private void add(Preset preset, Pool pool) {
-        PresetResources.Kind kind = pool.resource().type();
+    /** Adds the pools that one entry of a preset finds in the operator's resources. */
+    private void addPools(Preset preset, Pool entry) {
+        PresetResources.Kind kind = entry.resource().type();
         Optional<Map<String, Map<?, ?>>> objects = resources.in(kind, namespace);
         objects.orElse(Map.of())
-                .forEach((name, object) -> pool.of(name, object).forEach(it -> add(kind, it)));
+                .forEach((name, object) ->
+                        entry.of(name, object).forEach(pool -> addPool(kind, pool)));
         // The garbage collector is about to delete the pods whose operator's resource is gone.
         objects.ifPresent(all ->
                 pods.values()
@@ -193,20 +204,21 @@ public final class WantedPods {
                                         && !all.containsKey(Workload.name(pod))));
     }
 
-    private void add(PresetResources.Kind kind, Pool.Sized pool) {
-
-        List<PodState> its = pods.values().stream().filter(pod -> pool.has(pod.labels())).toList();
+    private void addPool(PresetResources.Kind kind, Pool.Sized pool) {
+        List<PodState> existing =
+                pods.values().stream().filter(pod -> pool.has(pod.labels())).toList();
         // Skips a pool whose pods an earlier pool has counted, or that has neither a pod to copy
         // nor labels to make one from.
-        if (its.stream().map(PodState::name).anyMatch(pooled::contains)
-                || (its.isEmpty() && pool.labels().isEmpty())) {
+        if (existing.stream().map(PodState::name).anyMatch(countedByPools::contains)
+                || (existing.isEmpty() && pool.labels().isEmpty())) {
             return;
         }
-        PodState model = its.isEmpty() ? pool.pod(kind, namespace) : its.getFirst();
-        for (PodState pod : resize(new Owner(kind, pool.object()), its, model, pool.replicas())) {
-            pooled.add(pod.name());
-            if (!its.contains(pod)) {
-                ofPools.add(pod);
+        PodState model = existing.isEmpty() ? pool.pod(kind, namespace) : existing.getFirst();
+        for (PodState pod :
+                resize(new Owner(kind, pool.object()), existing, model, pool.replicas())) {
+            countedByPools.add(pod.name());
+            if (!existing.contains(pod)) {
+                madeUpForPools.add(pod);
             }
         }
     }
@@ -223,13 +235,15 @@ public final class WantedPods {
             pods.remove(leaving.getLast().name());
         }
         while (wanted.size() < Math.min(replicas, MOST)
-                && (added++ < MOST_ADDED || wanted.isEmpty())) {
-            String name = owner.name + "-missing-" + added;
+                && (madeUpCount++ < MOST_ADDED || wanted.isEmpty())) {
+            String name = owner.name + "-missing-" + madeUpCount;
             wanted.add(
                     model.with(pod -> {
                         pod.name = name;
                         pod.uid = "";
                         pod.node = Optional.empty();
+                        // Only a StatefulSet's pod has an ordinal. The copy is not one of that
+                        // StatefulSet's pods, so it belongs to the object that counts it.
                         if (model.ordinal().isPresent()) {
                             pod.owner =
                                     Optional.of(new PodState.Owner(owner.kind.kind(), owner.name));

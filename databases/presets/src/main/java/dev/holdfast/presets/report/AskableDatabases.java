@@ -2,9 +2,9 @@ package dev.holdfast.presets.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.holdfast.fit.Obstacle.Kind;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.expression.Expression;
+import dev.holdfast.presets.expression.ExpressionNames;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.format.ReportSection;
@@ -35,11 +35,17 @@ import java.util.stream.Collectors;
 public final class AskableDatabases {
     private final ClusterView view;
     private final List<Preset> presets;
-    private final PresetResources resources;
+
+    /** The given resources, wrapped so that each failed listing is added to {@link #unlisted}. */
+    private final PresetResources notingResources;
+
     private final Function<PodState, PodSetup> setups;
     private final Function<PodState, Map<String, String>> annotations;
 
-    /** What could not be listed for the database at hand. */
+    /**
+     * The kinds of resources that could not be listed for the database at hand. Any read of {@link
+     * #notingResources} may add one.
+     */
     private final Set<String> unlisted = new TreeSet<>();
 
     /**
@@ -57,30 +63,35 @@ public final class AskableDatabases {
         this.presets = presets;
         this.setups = setups;
         this.annotations = annotations;
-        this.resources =
+        this.notingResources =
                 new PresetResources() {
                     @Override
                     public Optional<Map<String, Map<?, ?>>> in(Kind kind, String namespace) {
-                        return noted(kind, resources.in(kind, namespace));
+                        return noteIfUnlisted(kind, resources.in(kind, namespace));
                     }
 
                     @Override
                     public Optional<Map<String, Map<?, ?>>> including(
                             Kind kind, String namespace, String name) {
-                        return noted(kind, resources.including(kind, namespace, name));
+                        return noteIfUnlisted(kind, resources.including(kind, namespace, name));
                     }
                 };
     }
 
-    private <T> Optional<T> noted(PresetResources.Kind kind, Optional<T> found) {
+    private <T> Optional<T> noteIfUnlisted(PresetResources.Kind kind, Optional<T> found) {
         if (found.isEmpty()) {
             unlisted.add(kind.resource());
         }
         return found;
     }
 
-    /** The members of one report, and what their preset says. */
-    private record Members(List<PodState> pods, Optional<ReportedPods> known) {}
+    /**
+     * The members of one report.
+     *
+     * @param fromPreset what their preset says about the report; empty if only annotations name a
+     *     reporter
+     */
+    private record Members(List<PodState> pods, Optional<ReportedPods> fromPreset) {}
 
     /**
      * Returns the databases of one namespace that can be asked, sorted by name. No pod is a member
@@ -89,15 +100,15 @@ public final class AskableDatabases {
     public List<AskableDatabase> in(String namespace) {
         Map<List<String>, Members> all = members(namespace);
         all.values().removeIf(members -> members.pods.stream().anyMatch(this::isOff));
-        Map<String, Long> uses =
+        Map<String, Long> countByName =
                 all.keySet().stream()
                         .collect(Collectors.groupingBy(ReportedPods::name, Collectors.counting()));
-        Set<String> taken = new HashSet<>(uses.keySet());
+        Set<String> taken = new HashSet<>(countByName.keySet());
         Map<String, AskableDatabase> found = new TreeMap<>();
         all.forEach((identity, members) -> {
             String name = ReportedPods.name(identity);
             // Different identities may shorten to one name, so each of them gets a digest.
-            if (uses.getOrDefault(name, 0L) > 1) {
+            if (countByName.getOrDefault(name, 0L) > 1) {
                 do {
                     name = withDigest(name, identity);
                 } while (!taken.add(name));
@@ -122,21 +133,21 @@ public final class AskableDatabases {
                         .filter(PolicyMembers::counts)
                         .sorted(Comparator.comparing(PodState::name))
                         .toList();
-        Map<String, ReportedPods> known = new HashMap<>();
-        for (ReportedPods database : ReportedPods.among(view, pods, presets, resources)) {
-            database.pods().forEach(pod -> known.put(pod.name(), database));
+        Map<String, ReportedPods> byPodName = new HashMap<>();
+        for (ReportedPods database : ReportedPods.among(view, pods, presets, notingResources)) {
+            database.pods().forEach(pod -> byPodName.put(pod.name(), database));
         }
         Map<List<String>, Members> all = new LinkedHashMap<>();
         for (PodState pod : pods) {
-            Optional<ReportedPods> its = Optional.ofNullable(known.get(pod.name()));
+            Optional<ReportedPods> fromPreset = Optional.ofNullable(byPodName.get(pod.name()));
             Optional<String> reporter = annotation(pod, WellKnown.REPORTER);
-            if (its.isPresent() || reporter.isPresent()) {
+            if (fromPreset.isPresent() || reporter.isPresent()) {
                 List<String> identity =
                         annotation(pod, WellKnown.REPORT_NAME)
                                 .map(List::of)
-                                .or(() -> its.map(ReportedPods::identity))
+                                .or(() -> fromPreset.map(ReportedPods::identity))
                                 .orElseGet(() -> List.of(reporter.orElseThrow(), owner(pod)));
-                all.computeIfAbsent(identity, _ -> new Members(new ArrayList<>(), its))
+                all.computeIfAbsent(identity, _ -> new Members(new ArrayList<>(), fromPreset))
                         .pods
                         .add(pod);
             }
@@ -157,18 +168,20 @@ public final class AskableDatabases {
     }
 
     private AskableDatabase askable(String name, Members members) {
-        ReportAnnotations said =
+        ReportAnnotations annotated =
                 new ReportAnnotations(members.pods.stream().map(annotations).toList());
-        Optional<String> reporter = said.value(WellKnown.REPORTER);
+        Optional<String> reporter = annotated.value(WellKnown.REPORTER);
         // The port and the login that a preset gives to one reporter are not for another.
-        return said.over(
-                members.known
-                        .map(known -> byPreset(name, members.pods, known, said))
+        return annotated.over(
+                members.fromPreset
+                        .map(fromPreset -> byPreset(name, members.pods, fromPreset, annotated))
                         .filter(it -> reporter.orElse(it.reporter()).equals(it.reporter()))
-                        .orElseGet(() -> plain(name, reporter.orElseThrow(), members.pods)));
+                        .orElseGet(
+                                () -> withoutPreset(name, reporter.orElseThrow(), members.pods)));
     }
 
-    private static AskableDatabase plain(String name, String reporter, List<PodState> pods) {
+    private static AskableDatabase withoutPreset(
+            String name, String reporter, List<PodState> pods) {
         return new AskableDatabase(
                 name,
                 reporter,
@@ -184,23 +197,34 @@ public final class AskableDatabases {
                 Set.of());
     }
 
+    /**
+     * Fills in the section {@code report} of the preset for one database: the reporter, the port,
+     * TLS and the login.
+     */
     private AskableDatabase byPreset(
-            String name, List<PodState> pods, ReportedPods known, ReportAnnotations said) {
+            String name,
+            List<PodState> pods,
+            ReportedPods fromPreset,
+            ReportAnnotations annotated) {
         unlisted.clear();
-        ReportSection section = known.section();
-        Optional<Expression> when = section.tls().flatMap(ReportSection.Tls::when);
-        // The preset's condition for TLS is unknown, a resource could not be listed, and no
-        // annotation decides.
+        ReportSection section = fromPreset.section();
+        Optional<Expression> tlsCondition = section.tls().flatMap(ReportSection.Tls::when);
+        // Gives the values of the names in the preset's expressions, and reads resources on demand.
+        ExpressionNames presetValues = fromPreset.names();
+        // Evaluating the condition reads through notingResources, and so may fill unlisted.
+        boolean tlsIsUnknown =
+                tlsCondition.filter(it -> it.value(presetValues).isEmpty()).isPresent();
         boolean mayNeedTls =
-                when.filter(it -> it.value(known.names()).isEmpty()).isPresent()
+                tlsIsUnknown
                         && !unlisted.isEmpty()
-                        && said.value(WellKnown.REPORT_TLS).isEmpty();
-        ReportSettings places = places(pods, known);
+                        && annotated.value(WellKnown.REPORT_TLS).isEmpty();
+        ReportSettings settings = reportSettings(pods, fromPreset);
         Map<String, String> options = new HashMap<>();
         section.options()
-                .forEach((key, text) -> places.filled(text).ifPresent(it -> options.put(key, it)));
-        Optional<String> reporter = places.filled(section.reporter());
-        Optional<AskableDatabase.Text> password = places.first(section.password());
+                .forEach(
+                        (key, text) -> settings.filled(text).ifPresent(it -> options.put(key, it)));
+        Optional<String> reporter = settings.filled(section.reporter());
+        Optional<AskableDatabase.Text> password = settings.first(section.password());
         Optional<String> mistake = Optional.empty();
         if (reporter.isEmpty()) {
             mistake =
@@ -208,7 +232,8 @@ public final class AskableDatabases {
                             "the preset cannot tell the reporter; set the annotation "
                                     + WellKnown.REPORTER);
         } else if (mayNeedTls
-                && (password.isPresent() || said.value(WellKnown.REPORT_PASSWORD).isPresent())) {
+                && (password.isPresent()
+                        || annotated.value(WellKnown.REPORT_PASSWORD).isPresent())) {
             mistake =
                     Optional.of(
                             "it may need TLS, so the password is not sent; set the annotation "
@@ -216,24 +241,28 @@ public final class AskableDatabases {
         }
         return new AskableDatabase(
                 name,
-                known.database(),
+                fromPreset.database(),
                 reporter.orElse(""),
                 pods,
-                section.port().flatMap(places::filled),
+                section.port().flatMap(settings::filled),
                 section.tls()
                         .filter(_ ->
-                                when.map(it -> it.holds(known.names())).orElse(true)
-                                        || said.value(WellKnown.REPORT_TLS).isPresent())
-                        .map(places::tls),
-                places.first(section.user()),
+                                tlsCondition.map(it -> it.holds(presetValues)).orElse(true)
+                                        || annotated.value(WellKnown.REPORT_TLS).isPresent())
+                        .map(settings::tls),
+                settings.first(section.user()),
                 password,
                 options,
                 mistake,
                 List.copyOf(unlisted),
-                places.secrets(section));
+                settings.secrets(section));
     }
 
-    private ReportSettings places(List<PodState> pods, ReportedPods known) {
+    /**
+     * Returns the lookup for the texts that the preset points to, such as a password in a variable
+     * of the pods' containers.
+     */
+    private ReportSettings reportSettings(List<PodState> pods, ReportedPods fromPreset) {
         List<PodSetup.Container> containers =
                 pods.stream()
                         .map(setups)
@@ -241,6 +270,6 @@ public final class AskableDatabases {
                         .flatMap(setup -> setup.containers().stream())
                         .toList();
         return new ReportSettings(
-                pods.getFirst().namespace(), containers, known.names(), resources);
+                pods.getFirst().namespace(), containers, fromPreset.names(), notingResources);
     }
 }

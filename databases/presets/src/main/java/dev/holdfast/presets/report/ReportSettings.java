@@ -101,6 +101,10 @@ record ReportSettings(
         return place.texts().findFirst().flatMap(this::filled).flatMap(it -> inPods(place, it));
     }
 
+    /**
+     * Looks in the containers for a variable ({@code env}), the file whose path a variable has
+     * ({@code envFile}), a variable from a whole Secret ({@code envFrom}), or a file.
+     */
     private Optional<Origin> inPods(Place place, String name) {
         Function<Container, Optional<Origin>> read;
         if (place.env().isPresent()) {
@@ -157,6 +161,10 @@ record ReportSettings(
                 .findFirst();
     }
 
+    /**
+     * Returns a reference to a Secret, or else the text itself. If {@code find} is given, only its
+     * first group counts.
+     */
     private Optional<Text> text(Origin origin, Optional<Pattern> find) {
         if (origin instanceof Entry(boolean secret, String name, String key) && secret) {
             return Optional.of(new AskableDatabase.InSecret(name, key, find.map(Pattern::pattern)));

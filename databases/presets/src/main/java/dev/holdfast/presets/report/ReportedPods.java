@@ -59,6 +59,11 @@ public record ReportedPods(
         return RecognisedDatabase.plainName(String.join("-", words));
     }
 
+    /**
+     * Splits a database into reports. In the section, {@code members} is a condition on each pod,
+     * pods with different values of {@code apart} get different reports, and a report exists only
+     * if {@code when} holds for its pods.
+     */
     private static Stream<ReportedPods> parts(
             ClusterView view,
             PresetResources resources,
