@@ -131,7 +131,10 @@ final class StorageAnswers {
                                                 answers.getOrDefault(profile.name(), Map.of()))));
     }
 
-    /** With {@link Dump.Options#copies}: what {@link #putInto} has read of each answer. */
+    /**
+     * Returns each answer reduced to the fields that {@link #putInto} has read, for {@code holdfast
+     * dump} to save. Empty unless {@link Dump.Options#copies} asks for such copies of objects.
+     */
     Map<ObjectId, Map<String, Object>> copies() {
         Map<ObjectId, Map<String, Object>> copies = new HashMap<>();
         for (Answer each : options.copies() ? given : List.<Answer>of()) {
@@ -200,8 +203,8 @@ final class StorageAnswers {
             errors.accept(new DumpFinding(file, line, name, "", message));
             return;
         }
-        // A placeholder for a failed request that only commands send. The other answers still
-        // count.
+        // Some requests, such as that for snapshots, are sent by the command line and not by the
+        // service. RestRound leaves a placeholder if one fails, and the other answers still count.
         if (asked.get().onlyCommands()
                 && answer instanceof Map<?, ?> fields
                 && fields.get(RestRequests.FAILED) != null) {
@@ -244,6 +247,7 @@ final class StorageAnswers {
         options.profiles().stream()
                 .filter(profile -> profile.rest().isPresent())
                 .forEach(profile -> ask(profile, usedDrivers, assembly));
+        // For a dump, an answer is read through its TracedTree, which notes the fields to save.
         given.forEach(each ->
                 put(options.copies() ? each.traced.object() : each.object, each.file, each.line));
         answers.forEach((source, answered) -> {

@@ -299,6 +299,8 @@ final class LiveFacts {
         boolean early = objects.takeAskedEarly(namespace);
         @Nullable Known before = known.get(namespace);
 
+        // Until these lists, and the facts of the namespaces that this one needs, have arrived, its
+        // policies are pending: they give no answers.
         if (early || lacksOffer(namespace)) {
             incomplete.add(namespace);
             policies.forEach(key -> markPending(namespace, key));
@@ -316,11 +318,14 @@ final class LiveFacts {
                         withoutMembers(view, namespace),
                         end,
                         end - start));
-        // A new outline means new facts for the dependent namespaces. New members only mean that
-        // the listener must check their answers again.
+        // The outline sums up which databases this namespace has. If it changes, the namespaces
+        // that
+        // depend on this one must look again for theirs.
         if (before == null || !before.made.outline().equals(made.outline())) {
             due.addAll(needs.needing(namespace));
         }
+        // If only the members of those databases change, the facts stay, but whoever listens to the
+        // view must judge the dependent namespaces again.
         if (before == null || !before.made.members().equals(made.members())) {
             needs.needing(namespace).forEach(changes::addBusy);
         }
@@ -373,12 +378,14 @@ final class LiveFacts {
 
     /** Records the other namespaces that this one depends on, and starts or ends their watches. */
     private void dependOn(String namespace, Set<String> others) {
+        boolean dropsSome = !others.containsAll(needs.neededBy(namespace));
+        // A namespace may drop others only once in a while. The map records that it does so now.
         boolean releases =
-                !others.containsAll(needs.neededBy(namespace))
-                        && releasedAt.putIfAbsent(namespace, System.nanoTime()) == null;
-        for (String turned : needs.put(namespace, others, exists, releases)) {
-            namespaces.need(turned, !needs.needing(turned).isEmpty());
-            touch(turned);
+                dropsSome && releasedAt.putIfAbsent(namespace, System.nanoTime()) == null;
+        // The namespaces that have just got their first dependent, or lost their last.
+        for (String changed : needs.put(namespace, others, exists, releases)) {
+            namespaces.need(changed, !needs.needing(changed).isEmpty());
+            touch(changed);
         }
     }
 

@@ -51,10 +51,16 @@ import org.jspecify.annotations.Nullable;
  * <p>The policies exist only in a {@link JudgedView}. An instance is for one call of {@link #with}.
  */
 final class Discovery {
+    /** The cluster as the caller gave it, without the facts of an earlier discovery. */
     private final ClusterView given;
+
+    /** That cluster with the members of its written policies looked up. */
     private final ClusterView written;
+
     private final PresetResources resources;
     private final PresetMode judging;
+
+    /** The cluster to which each step adds its policies, labels and stand-ins. */
     private final JudgedView judged;
 
     private final Map<String, Known> known = new TreeMap<>();
@@ -114,29 +120,9 @@ final class Discovery {
         pods.removeIf(pod -> !PolicyMembers.counts(pod));
         pods.sort(Comparator.comparing(PodState::namespace).thenComparing(PodState::name));
         DataAnnotations annotations = new DataAnnotations(judged.view(), resources, pods);
-        pods.forEach(
-                pod -> annotations.keepsData(pod).ifPresent(it -> keepsData.put(pod.key(), it)));
-        pods.stream()
-                .filter(pod -> ReportedRoles.isInGroup(judged.view(), pod))
-                .forEach(pod -> keepsData.putIfAbsent(pod.key(), true));
-        List<PodState> possible =
-                pods.stream().filter(pod -> keepsData.getOrDefault(pod.key(), true)).toList();
-        List<RecognisedDatabase> databases =
-                Recognition.of(judged.view(), possible, presets, resources);
-        databases.forEach(this::noteData);
-        // Presets make their policies first. The general rules take the pods that are left.
-        List<PodState> withoutPolicy =
-                pods.stream().filter(this::keepsData).filter(this::hasNoPolicy).toList();
-        databases.forEach(this::addFormerClaims);
-        databases.forEach(database -> byPreset(database, annotations));
-        for (Workload workload :
-                MemberDeployments.joined(
-                        Workload.of(withoutPolicy.stream().filter(this::hasNoPolicy).toList()),
-                        annotations)) {
-            List<Workload> parts = workload.split(judged.view(), annotations);
-            parts.forEach(part -> byGeneralRules(part, annotations, parts.size() > 1));
-        }
-        foreignStorage.forEach(this::noteForeignStorage);
+        List<RecognisedDatabase> databases = findData(pods, annotations, presets);
+        addPolicies(pods, annotations, databases);
+
         // The stand-ins for missing pods must not be in the view that answers questions.
         List<Change> removalOfStandIns =
                 Stream.concat(pods.stream(), judged.standIns().stream())
@@ -156,6 +142,42 @@ final class Discovery {
         requireEvidence(databases(databases, askablePolicies, reported));
         removalOfStandIns.forEach(judged::apply);
         return databases(databases, askablePolicies, reported);
+    }
+
+    /**
+     * Recognises the databases, and records which pods keep data. An annotation decides first, then
+     * a report, then a preset.
+     */
+    private List<RecognisedDatabase> findData(
+            List<PodState> pods, DataAnnotations annotations, List<Preset> presets) {
+        pods.forEach(
+                pod -> annotations.keepsData(pod).ifPresent(it -> keepsData.put(pod.key(), it)));
+        pods.stream()
+                .filter(pod -> ReportedRoles.isInGroup(judged.view(), pod))
+                .forEach(pod -> keepsData.putIfAbsent(pod.key(), true));
+        List<PodState> possible =
+                pods.stream().filter(pod -> keepsData.getOrDefault(pod.key(), true)).toList();
+        List<RecognisedDatabase> databases =
+                Recognition.of(judged.view(), possible, presets, resources);
+        databases.forEach(this::noteData);
+        return databases;
+    }
+
+    /** Lets the presets make their policies. The general rules take the pods that are left. */
+    private void addPolicies(
+            List<PodState> pods, DataAnnotations annotations, List<RecognisedDatabase> databases) {
+        List<PodState> withoutWrittenPolicy =
+                pods.stream().filter(this::keepsData).filter(this::hasNoPolicy).toList();
+        databases.forEach(this::addFormerClaims);
+        databases.forEach(database -> byPreset(database, annotations));
+        List<PodState> leftByPresets =
+                withoutWrittenPolicy.stream().filter(this::hasNoPolicy).toList();
+        for (Workload workload :
+                MemberDeployments.joined(Workload.of(leftByPresets), annotations)) {
+            List<Workload> parts = workload.split(judged.view(), annotations);
+            parts.forEach(part -> byGeneralRules(part, annotations, parts.size() > 1));
+        }
+        foreignStorage.forEach(this::noteForeignStorage);
     }
 
     /**
@@ -340,20 +362,11 @@ final class Discovery {
                         ? "has no role for it"
                         : "is not used for pods that have a policy or the annotation holdfast.dev/data");
         try {
-            if (!needsPolicy && hasRoleOfOne(database)) {
-                // A separate JudgedView, because PresetPolicy adds labels and stand-ins to it.
-                growth.addUnreplicated(
-                        new PresetPolicy(new JudgedView(judged.view()), resources, database));
-            }
-            // Only a storage system has roles with serves, which keep other pods' volumes.
-            if (!needsPolicy && preset.roles().stream().allMatch(role -> role.serves().isEmpty())) {
+            if (!needsPolicy) {
+                noteWithoutPolicy(database);
                 return;
             }
             PresetPolicy made = new PresetPolicy(judged, resources, database);
-            if (!needsPolicy) {
-                foreignStorage.put(database, made.storageByVolume());
-                return;
-            }
             made.known()
                     .ifPresent(policy ->
                             addStorageSystem(
@@ -364,6 +377,20 @@ final class Discovery {
         } catch (InvalidPresetException e) {
             // One database with odd settings must not cost the answer for all others.
             unfit(database, e.getMessage());
+        }
+    }
+
+    /** Records what a preset knows about a database that other rules judge. */
+    private void noteWithoutPolicy(RecognisedDatabase database) {
+        if (hasRoleOfOne(database)) {
+            // A separate JudgedView, because PresetPolicy adds labels and stand-ins to it.
+            growth.addUnreplicated(
+                    new PresetPolicy(new JudgedView(judged.view()), resources, database));
+        }
+        // Only a storage system has roles with serves, which keep other pods' volumes.
+        if (database.preset().roles().stream().anyMatch(role -> role.serves().isPresent())) {
+            foreignStorage.put(
+                    database, new PresetPolicy(judged, resources, database).storageByVolume());
         }
     }
 
@@ -447,9 +474,9 @@ final class Discovery {
                         String role = members.role().name();
                         Evidence evidence = all.evidence(key, role);
                         if (evidence.compareTo(judging.required()) < 0) {
-                            // A doubt makes the declared groups count again, although a report has
-                            // replaced them. A no from these groups must not count, so both results
-                            // become unknown.
+                            // BestCase turns only a yes into unknown, and Guess also a no. An
+                            // uncertain role is judged by its policy's replica groups again, even
+                            // if a report has replaced them, and a no from those must not count.
                             Uncertainty.As as =
                                     all.reported().isReported(key, role)
                                             ? Uncertainty.As.Guess

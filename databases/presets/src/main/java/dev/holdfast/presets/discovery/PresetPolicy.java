@@ -216,15 +216,19 @@ final class PresetPolicy {
     /**
      * Adds a role to the policy if it has members here and its conditions hold. Returns whether
      * that is so.
+     *
+     * <p>The settings may depend on the number of members, and the members on the settings. So it
+     * counts the members of the template, reads the settings for that number, and reads them once
+     * more if they then select other members.
      */
     private boolean add(PresetRole presetRole, DatabaseSettings names) {
         Optional<Map<String, Object>> selectorField = membersSelector(presetRole, names);
         if (selectorField.isEmpty()) {
             return false;
         }
-        Map<String, Object> role =
+        Map<String, Object> template =
                 PolicyTree.merged(TextTemplate.tree(presetRole.role(), names), selectorField.get());
-        Group group = group(role);
+        Group group = group(template);
         // Recorded even if the role does not apply, because a later role may take its size from
         // this one, by naming it in sizeOf.
         sizes.merge(presetRole.name(), Math.max(1, group.size), Math::max);
@@ -233,18 +237,18 @@ final class PresetPolicy {
             return false;
         }
         int size = presetRole.sizeOf().map(sizes::get).orElse(group.size);
-        // The template's members are counted first, because the settings may depend on their
-        // number.
+
         RoleReader.Read read = RoleReader.read(presetRole, sized(names, group.pods, size));
         Map<String, Object> rules = PolicyTree.merged(read.role(), selectorField.get());
         Group counted = group(rules);
         if (!counted.equals(group)) {
             // What was read selects other members, or groups them otherwise.
-            int other = presetRole.sizeOf().map(sizes::get).orElse(Math.max(1, counted.size));
-            read = RoleReader.read(presetRole, sized(names, counted.pods, other));
+            int recounted = presetRole.sizeOf().map(sizes::get).orElse(Math.max(1, counted.size));
+            read = RoleReader.read(presetRole, sized(names, counted.pods, recounted));
             rules = PolicyTree.merged(read.role(), selectorField.get());
         }
         String name = enter(rules, read.basis(), counted);
+        // The quorums for a scale-up or scale-down. The first count only centres the sizes to try.
         OtherSizes.quorums(
                         rules,
                         size,
@@ -345,7 +349,8 @@ final class PresetPolicy {
         if (role.get("replication") instanceof Map<?, ?> fields) {
             replication.putAll(fields);
             replication.keySet().retainAll(List.of("by", "labels", "pattern"));
-            // With All nobody looks for missing members.
+            // With "by: All" (each member has all data), ExpectedMembers would not look for
+            // missing members, and leave that to the factor.
             replication.remove("by", "All");
         }
         replication.put("factor", 1);
@@ -354,7 +359,8 @@ final class PresetPolicy {
     }
 
     private Group counted(Map<String, Object> role) {
-        // The other members tell whose a claim without a pod is.
+        // A claim without a pod counts as a missing member. A second role with all other pods
+        // keeps their roles' claims from counting for this one.
         Map<String, Object> all = Map.of("name", "all", "replication", Map.of("factor", 1));
         DataPlacementPolicy policy =
                 PolicyTree.decoded(
