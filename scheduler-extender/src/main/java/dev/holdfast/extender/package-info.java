@@ -7,4 +7,3 @@
 package dev.holdfast.extender;
 
 import org.jspecify.annotations.NullMarked;
-

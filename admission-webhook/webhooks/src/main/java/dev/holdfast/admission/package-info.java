@@ -7,4 +7,3 @@
 package dev.holdfast.admission;
 
 import org.jspecify.annotations.NullMarked;
-

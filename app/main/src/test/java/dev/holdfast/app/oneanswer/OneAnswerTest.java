@@ -50,6 +50,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -175,7 +176,7 @@ final class OneAnswerTest {
                                 .verdict()
                                 .result();
 
-                assertSameButForSteps(shown.get(node.name()), check);
+                assertSameButForSteps(Objects.requireNonNull(shown.get(node.name())), check);
                 assertThat(Result.worse(plan, check.verdict())).as(node.name()).isEqualTo(plan);
                 seen.add(check.verdict());
             }

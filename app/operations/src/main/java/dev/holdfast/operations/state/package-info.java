@@ -7,4 +7,3 @@
 package dev.holdfast.operations.state;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -178,14 +178,14 @@ final class LiveFacts {
     void noteNamespace(String name) {
         // A named namespace is needed only while it exists. So either it exists and is not needed
         // yet, or it is gone and still needed.
-        if (exists.test(name) == needs.needing(name).isEmpty()) {
+        if (exists.test(name) == needs.dependentsOf(name).isEmpty()) {
             due.addAll(needs.naming(name));
         }
     }
 
     /** The namespaces whose answers may change with the volumes or reports of this one. */
-    Set<String> needing(String namespace) {
-        Set<String> all = new HashSet<>(needs.needing(namespace));
+    Set<String> dependentsOf(String namespace) {
+        Set<String> all = new HashSet<>(needs.dependentsOf(namespace));
         if (!assembly.view().facts(namespace).needs().found().isEmpty()) {
             all.add(namespace);
         }
@@ -204,7 +204,7 @@ final class LiveFacts {
         for (String name : needs.all()) {
             if (now.contains(name) != lost.contains(name)) {
                 due.add(name);
-                due.addAll(needs.needing(name));
+                due.addAll(needs.dependentsOf(name));
             }
         }
         lost = now;
@@ -264,12 +264,12 @@ final class LiveFacts {
     private boolean isAwaited(String namespace, Known last) {
         return pending.containsKey(namespace)
                 || (!last.offers
-                        && needs.needing(namespace).stream().anyMatch(pending::containsKey));
+                        && needs.dependentsOf(namespace).stream().anyMatch(pending::containsKey));
     }
 
     /** Whether this namespace depends on another whose facts are still to come. */
     private boolean lacksOffer(String namespace) {
-        return needs.neededBy(namespace).stream()
+        return needs.dependenciesOf(namespace).stream()
                 .filter(other ->
                         Optional.ofNullable(known.get(other)).filter(Known::offers).isEmpty())
                 .anyMatch(other -> namespaces.whyUnlisted(other).isEmpty());
@@ -283,7 +283,8 @@ final class LiveFacts {
         ClusterView view = assembly.view();
         // Whether databases of other namespaces depend on this one, and its objects can be listed.
         boolean offered =
-                !needs.needing(namespace).isEmpty() && namespaces.whyUnlisted(namespace).isEmpty();
+                !needs.dependentsOf(namespace).isEmpty()
+                        && namespaces.whyUnlisted(namespace).isEmpty();
         Set<String> policies =
                 view.policies(namespace).stream()
                         .map(members -> members.policy().key())
@@ -318,16 +319,15 @@ final class LiveFacts {
                         withoutMembers(view, namespace),
                         end,
                         end - start));
-        // The outline sums up which databases this namespace has. If it changes, the namespaces
-        // that
-        // depend on this one must look again for theirs.
+        // The outline sums up which databases this namespace has. If it changes, the
+        // namespaces that depend on this one must look again for theirs.
         if (before == null || !before.made.outline().equals(made.outline())) {
-            due.addAll(needs.needing(namespace));
+            due.addAll(needs.dependentsOf(namespace));
         }
         // If only the members of those databases change, the facts stay, but whoever listens to the
         // view must judge the dependent namespaces again.
         if (before == null || !before.made.members().equals(made.members())) {
-            needs.needing(namespace).forEach(changes::addBusy);
+            needs.dependentsOf(namespace).forEach(changes::addBusy);
         }
         DatabaseFacts facts = made.facts();
         for (String other : made.lookedAt()) {
@@ -345,7 +345,7 @@ final class LiveFacts {
     }
 
     private Optional<String> whyUnread(String namespace, String other) {
-        return needs.neededBy(namespace).contains(other)
+        return needs.dependenciesOf(namespace).contains(other)
                 ? namespaces.whyUnlisted(other)
                 : Optional.of(other)
                         .filter(exists)
@@ -378,13 +378,13 @@ final class LiveFacts {
 
     /** Records the other namespaces that this one depends on, and starts or ends their watches. */
     private void dependOn(String namespace, Set<String> others) {
-        boolean dropsSome = !others.containsAll(needs.neededBy(namespace));
+        boolean dropsSome = !others.containsAll(needs.dependenciesOf(namespace));
         // A namespace may drop others only once in a while. The map records that it does so now.
         boolean releases =
                 dropsSome && releasedAt.putIfAbsent(namespace, System.nanoTime()) == null;
         // The namespaces that have just got their first dependent, or lost their last.
         for (String changed : needs.put(namespace, others, exists, releases)) {
-            namespaces.need(changed, !needs.needing(changed).isEmpty());
+            namespaces.need(changed, !needs.dependentsOf(changed).isEmpty());
             touch(changed);
         }
     }
@@ -393,7 +393,7 @@ final class LiveFacts {
         dependOn(namespace, Set.of());
         known.remove(namespace);
         maker.forget(namespace);
-        due.addAll(needs.needing(namespace));
+        due.addAll(needs.dependentsOf(namespace));
         pending.remove(namespace);
         incomplete.remove(namespace);
         assembly.put(namespace, DatabaseFacts.NONE);

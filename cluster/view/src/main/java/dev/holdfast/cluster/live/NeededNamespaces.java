@@ -38,7 +38,8 @@ final class NeededNamespaces {
             String namespace, Set<String> names, Predicate<String> exists, boolean releases) {
         replace(named, namedBy, namespace, names);
         Stream<String> kept =
-                neededBy(namespace).stream().filter(name -> !releases || names.contains(name));
+                dependenciesOf(namespace).stream()
+                        .filter(name -> !releases || names.contains(name));
         return replace(
                 needed,
                 neededBy,
@@ -81,12 +82,12 @@ final class NeededNamespaces {
     }
 
     /** Returns the namespaces that the databases of this namespace need. */
-    Set<String> neededBy(String namespace) {
+    Set<String> dependenciesOf(String namespace) {
         return needed.getOrDefault(namespace, Set.of());
     }
 
     /** Returns the namespaces whose databases may need one in this namespace. */
-    Set<String> needing(String namespace) {
+    Set<String> dependentsOf(String namespace) {
         return neededBy.getOrDefault(namespace, Set.of());
     }
 

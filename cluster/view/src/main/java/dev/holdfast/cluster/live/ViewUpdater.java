@@ -132,7 +132,7 @@ final class ViewUpdater implements Runnable {
             Change change, String namespace, @Nullable PodState before, @Nullable PodState now) {
         // A database that another namespace needs may have no policy, so its pods can look
         // stateless.
-        if (quiet.isQuiet(previous, before, now) && facts.needing(namespace).isEmpty()) {
+        if (quiet.isQuiet(previous, before, now) && facts.dependentsOf(namespace).isEmpty()) {
             changes.addQuiet();
             return;
         }
@@ -424,7 +424,7 @@ final class ViewUpdater implements Runnable {
 
     private void tellListener() {
         try {
-            changes.tell(view, listener, facts::needing);
+            changes.tell(view, listener, facts::dependentsOf);
         } catch (RuntimeException e) {
             LOG.atError().setCause(e).log("listener of the view failed");
         }

@@ -16,10 +16,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * The section {@code nodes} of a {@link StorageProfile}: how to read the storage system's own
- * object for each node. A Kubernetes Node can be Ready while the storage on it is down, or has a
- * failed or full disk. These rules tell whether the copies on a node can serve, and whether the
- * node takes new ones.
+ * A {@link StorageProfile}'s section about nodes: how to read the storage system's own object for
+ * each node. A Kubernetes Node can be Ready while the storage on it is down, or has a failed or
+ * full disk. These rules tell whether the copies on a node can serve, and whether the node takes
+ * new ones.
  *
  * @param node where the object names its node
  * @param down when one of these holds the storage does not serve there

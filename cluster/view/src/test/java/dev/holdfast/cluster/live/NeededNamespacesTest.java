@@ -17,7 +17,7 @@ final class NeededNamespacesTest {
         assertThat(needs.put("a", Set.of("zk"), _ -> true, true)).containsExactly("zk");
         assertThat(needs.put("b", Set.of("zk"), _ -> true, true)).isEmpty();
         assertThat(needs.put("a", Set.of(), _ -> true, true)).isEmpty();
-        assertThat(needs.needing("zk")).containsExactly("b");
+        assertThat(needs.dependentsOf("zk")).containsExactly("b");
         assertThat(needs.put("b", Set.of(), _ -> true, true)).containsExactly("zk");
     }
 

@@ -34,11 +34,15 @@ import java.util.stream.Stream;
  * Many databases have no written policy, but Holdfast can only judge pods by a policy. This record
  * is a cluster in which each workload with data has one: its own, or one that {@link Discovery}
  * made from a preset (the description of an operator's or a chart's databases), an annotation or
- * the general rules. It also tells what each policy rests on, so that answers can name their
- * evidence.
+ * the general rules. It also tells what each policy rests on, so that answers can name their {@link
+ * Evidence}: none, assumed, declared, or reported by the database itself.
+ *
+ * <p>A third kind of policy was made earlier, and is stored in the cluster by Holdfast's service
+ * (its elected <em>leader</em>). It is in {@code written} and not in {@code known}, and its
+ * annotations say what it assumes.
  *
  * @param view the cluster with all these policies, and with the {@link DatabaseFacts} of presets
- * @param written the cluster with the policies as people wrote them, and no others
+ * @param written the cluster with only the policies that are stored in it
  * @param known the databases whose policies were made, by the keys of their policies
  * @param unknown sets of pods, and single pods, with data that neither a policy, an annotation nor
  *     a preset knows, {@code namespace/name}, sorted

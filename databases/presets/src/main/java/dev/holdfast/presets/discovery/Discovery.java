@@ -139,6 +139,7 @@ final class Discovery {
                         .filter(database -> database.preset().report().isPresent())
                         .flatMap(database -> database.policies(judged.view()).stream())
                         .collect(Collectors.toSet());
+        // The evidence is read from a first result. The second has the doubts that follow from it.
         requireEvidence(databases(databases, askablePolicies, reported));
         removalOfStandIns.forEach(judged::apply);
         return databases(databases, askablePolicies, reported);

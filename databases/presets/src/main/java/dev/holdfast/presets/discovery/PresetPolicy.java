@@ -256,7 +256,7 @@ final class PresetPolicy {
                                 RoleReader.read(presetRole, sized(names, counted.pods, other))
                                         .role())
                 .ifPresent(byFactor -> quorums.put(name, byFactor));
-        // A role that would still have one copy with more members gains nothing from growing.
+        // Tries two more members: a role that still has one copy then gains nothing from growing.
         if (hasOneCopy(rules)
                 && hasOneCopy(
                         RoleReader.read(presetRole, sized(names, counted.pods, size + 2)).role())) {

@@ -3,4 +3,3 @@
 package dev.holdfast.reporters.targets;
 
 import org.jspecify.annotations.NullMarked;
-

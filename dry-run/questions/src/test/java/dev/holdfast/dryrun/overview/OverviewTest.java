@@ -62,12 +62,18 @@ final class OverviewTest {
 
         OfNode first = overview.nodes().getFirst();
         assertThat(first.name()).isEqualTo("a1");
-        assertThat(drains.get("a1").answer().result()).isEqualTo(EvictionResult.REFUSED);
+        assertThat(drains)
+                .hasEntrySatisfying(
+                        "a1",
+                        drain ->
+                                assertThat(drain.answer().result())
+                                        .isEqualTo(EvictionResult.REFUSED));
         assertThat(first.databases().getFirst().health().word()).isEqualTo("down");
         OfNode last = overview.nodes().getLast();
         assertThat(last.name()).isEqualTo("a2");
         assertThat(last.databases()).isEmpty();
-        assertThat(drains.get("a2").answer().allowed()).isTrue();
+        assertThat(drains)
+                .hasEntrySatisfying("a2", drain -> assertThat(drain.answer().allowed()).isTrue());
         assertThat(overview.databases().getFirst().running()).isEqualTo(2);
     }
 
