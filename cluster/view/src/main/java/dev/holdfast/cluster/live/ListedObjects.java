@@ -217,7 +217,7 @@ public record ListedObjects(
      */
     private static final class Reader {
         /** For a list that answers can do without: a missing permission is not recorded. */
-        private static final BiConsumer<String, String> IGNORE_REFUSAL = (_, _) -> {};
+        private static void ignoreRefusal(String resource, String message) {}
 
         private final KubernetesClient client;
         private final List<StorageProfile> profiles;
@@ -257,13 +257,13 @@ public record ListedObjects(
             Kinds.EVERYWHERE.stream()
                     .filter(each -> !each.namespaced())
                     .forEach(each -> list(each, "", refused::put));
-            list(Kinds.CSI_NODE, "", IGNORE_REFUSAL);
-            list(Kinds.CSI_DRIVER, "", IGNORE_REFUSAL);
-            list(Kinds.NAMESPACE, "", IGNORE_REFUSAL);
-            Kinds.ONLY_LISTED.forEach(each -> list(each, "", IGNORE_REFUSAL));
+            list(Kinds.CSI_NODE, "", Reader::ignoreRefusal);
+            list(Kinds.CSI_DRIVER, "", Reader::ignoreRefusal);
+            list(Kinds.NAMESPACE, "", Reader::ignoreRefusal);
+            Kinds.ONLY_LISTED.forEach(each -> list(each, "", Reader::ignoreRefusal));
             for (ApiResource resource : Kinds.OF_ADMISSION) {
                 (resource.namespaced() ? namespaces : List.of(""))
-                        .forEach(namespace -> list(resource, namespace, IGNORE_REFUSAL));
+                        .forEach(namespace -> list(resource, namespace, Reader::ignoreRefusal));
             }
             Set<String> needed = new TreeSet<>();
             for (String namespace : namespaces) {
@@ -273,7 +273,7 @@ public record ListedObjects(
             needed.removeAll(namespaces);
             // A refusal is not recorded: without its pods, a Ceph cluster's volumes are reported as
             // unknown.
-            needed.forEach(namespace -> within(namespace, IGNORE_REFUSAL));
+            needed.forEach(namespace -> within(namespace, Reader::ignoreRefusal));
             namespaces.addAll(needed);
             // The Lease is read before the volume copies. A drain drops a wiped copy from it once
             // the storage system knows of the loss, so the other order could miss the loss in both.
@@ -318,13 +318,13 @@ public record ListedObjects(
                 Kinds.DISK_POOLS.stream()
                         .filter(pools -> isServed(client, pools))
                         .limit(1)
-                        .forEach(pools -> list(pools, "", IGNORE_REFUSAL));
+                        .forEach(pools -> list(pools, "", Reader::ignoreRefusal));
             }
             // If a setting may not be listed, the storage system's default counts.
             Stream.concat(used.stream(), offered.stream())
                     .distinct()
                     .flatMap(profile -> profile.settings().stream())
-                    .forEach(setting -> list(setting, "", IGNORE_REFUSAL));
+                    .forEach(setting -> list(setting, "", Reader::ignoreRefusal));
             images(additions);
         }
 
@@ -336,7 +336,7 @@ public record ListedObjects(
                             .toList();
             // The empty fact records that BackingImages were listed, even if there are none.
             if (sources.contains(DiskImage.Source.LONGHORN)
-                    && list(BackingImage.RESOURCE, "", IGNORE_REFUSAL)) {
+                    && list(BackingImage.RESOURCE, "", Reader::ignoreRefusal)) {
                 additions.accept(
                         new Change.ListedPut(
                                 List.of(
@@ -344,7 +344,7 @@ public record ListedObjects(
                                                 DiskImage.Source.LONGHORN, List.of()))));
             }
             if (!sources.isEmpty()) {
-                list(Kinds.SNAPSHOT_CONTENT, "", IGNORE_REFUSAL);
+                list(Kinds.SNAPSHOT_CONTENT, "", Reader::ignoreRefusal);
             }
         }
 
