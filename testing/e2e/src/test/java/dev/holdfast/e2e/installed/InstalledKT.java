@@ -272,7 +272,7 @@ class InstalledKT {
                 .contains("--clusterrole=view --serviceaccount=" + namespace + ":default");
         HttpResponse<String> viewer = page(token(namespace, "viewer"));
         assertThat(viewer.statusCode()).as(viewer.body()).isEqualTo(200);
-        assertThat(viewer.body()).contains("<small>" + namespace + ", ");
+        assertThat(viewer.body()).contains(">" + namespace + "/db</a>");
 
         // Whoever signs in at one pod may be sent to the other.
         HttpRequest.Builder signIn =

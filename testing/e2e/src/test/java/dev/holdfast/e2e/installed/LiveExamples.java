@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 import dev.holdfast.app.HelpExamples;
 import dev.holdfast.app.Run;
 import dev.holdfast.e2e.fixture.Holdfast;
+import dev.holdfast.e2e.fixture.Terminal;
 import dev.holdfast.harness.Cluster;
 import java.io.File;
 import java.io.IOException;
@@ -43,7 +44,7 @@ record LiveExamples(Cluster cluster, Path kubeconfig, URI server, String node) {
             throws IOException, InterruptedException {
         File log = kubeconfig.resolveSibling("example.log").toFile();
         ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(Holdfast.program()));
-        builder.command().add(1, "-Dholdfast.home=..");
+        builder.command().add(1, "-Dholdfast.home=" + Terminal.ROOT);
         builder.command().addAll(List.of(HelpExamples.words(call + freePorts(command))));
         builder.command().add(1, "-Dlog.level=INFO");
         builder.environment().put("KUBECONFIG", kubeconfig.toString());
