@@ -12,6 +12,7 @@ import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.status.DatabaseHealth;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DatabaseNeed;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,14 +60,33 @@ final class HeadlinesTest {
 
     @Test
     void aPodThatIsDownIsTheCauseOnlyIfTheOthersAreApart() {
-        assertThat(headline(List.of(), lackingAMember("b")))
+        assertThat(headline(List.of(), lackingAMember("b", Optional.empty())))
                 .endsWith("of a zone: db-2 does not run.");
-        assertThat(headline(List.of(), lackingAMember("a"))).endsWith("of a zone.");
+        assertThat(headline(List.of(), lackingAMember("a", Optional.empty())))
+                .endsWith("of a zone.");
     }
 
-    private static Overview.Database lackingAMember(String secondZone) {
+    @Test
+    void aDependencyThatFailsIsTheCauseBeforeAPodThatIsDown() {
+        DatabaseNeed ceph = new DatabaseNeed("Ceph", "rook/ceph", Set.of(), true);
+        Overview.Database database = lackingAMember("b", Optional.of(ceph));
+
+        assertThat(headline(List.of(), database)).endsWith("of a zone.");
+        assertThat(new CausesView(List.of(database), List.of("a")).html().markup())
+                .contains("1 workload has a dependency that fails");
+    }
+
+    private static Overview.Database lackingAMember(
+            String secondZone, Optional<DatabaseNeed> failing) {
         DatabaseHealth down =
-                new DatabaseHealth(Result.FAIL, List.of(Operation.Read), false, false, List.of());
+                new DatabaseHealth(
+                        Result.FAIL,
+                        List.of(Operation.Read),
+                        false,
+                        false,
+                        List.of(),
+                        failing,
+                        List.of());
         List<Overview.Member> members =
                 List.of(
                         new Overview.Member("db-0", "n0", "a", true),
