@@ -1,6 +1,7 @@
 package dev.holdfast.presets.discovery;
 
 import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.GeneratedRules;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.Uncertainty;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -38,6 +40,7 @@ public final class JudgedView {
     private ClusterView view;
     private int marks;
     private final Map<String, PodState> standIns = new HashMap<>();
+    private final Map<String, Databases.Known> addedPolicies = new TreeMap<>();
 
     JudgedView(ClusterView view) {
         this.view = view;
@@ -99,6 +102,33 @@ public final class JudgedView {
     /** Returns the policies that select a pod, with the labels that it has in this view. */
     List<PolicyMembers> policiesOf(PodState pod) {
         return view.policiesOf(now(pod));
+    }
+
+    boolean lacksPolicy(PodState pod) {
+        return policiesOf(pod).isEmpty();
+    }
+
+    /**
+     * Adds the policy that was made for a database, and returns the policy's key.
+     *
+     * @param formerClaims the claims that removed members left, which count as no missing members
+     */
+    String addPolicy(Databases.Known database, List<String> formerClaims, GeneratedRules rules) {
+        DataPlacementPolicy policy =
+                PolicyTree.decoded(database.document()).withFormerClaims(formerClaims).with(rules);
+        apply(new Change.PolicyPut(policy));
+        addedPolicies.put(policy.key(), database);
+        return policy.key();
+    }
+
+    /** Returns the added policies, each with what was read and assumed for it, by their keys. */
+    Map<String, Databases.Known> addedPolicies() {
+        return addedPolicies;
+    }
+
+    /** Lets fresh reports take the place of what the added policies assume. */
+    void replaceAssumptions(ReportedRoles reported) {
+        addedPolicies.replaceAll(reported::told);
     }
 
     /** Returns the wanted name for a policy, with a number appended if it is taken. */

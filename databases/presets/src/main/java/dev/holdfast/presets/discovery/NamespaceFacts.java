@@ -82,7 +82,7 @@ public record NamespaceFacts(DatabaseFacts facts, OfferedDatabases offer, Set<St
                         /* pending= */ Set.of(),
                         found.accepted(),
                         found.migrating()),
-                offered ? discovery.offer(namespace) : OfferedDatabases.NOTHING,
+                offered ? discovery.databasesIn(namespace) : OfferedDatabases.NOTHING,
                 lookedAt);
     }
 
