@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,136 +22,128 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Presets (descriptions of database software) derive {@link DatabaseFacts} from the objects of a
- * namespace, such as a database's health and what it depends on. That is too slow to repeat for
- * every event. This class marks the namespaces that have changed, and remakes their facts one at a
- * time, with pauses so that no namespace takes much of the time. For the thread that updates the
- * view.
+ * namespace: which members are unhealthy, and which database needs which. That is too slow to
+ * repeat for every event. So events only mark a namespace as outdated, and {@link #refreshSome}
+ * later computes its facts, with pauses so that no namespace takes much of the time. For the thread
+ * that updates the view.
  *
- * <p>A policy is {@linkplain DatabaseFacts#pending pending} while its facts would be misleading: it
- * is new, its first pod is Ready and the facts were made without any, or a list that the facts need
- * is on its way. For example, the first Kafka broker names a ZooKeeper in a namespace that is not
- * watched yet.
+ * <p>Where the old facts would mislead, a policy is {@linkplain DatabaseFacts#pending pending}: it
+ * gives no answers until the next refresh. That is so in three cases:
+ *
+ * <ul>
+ *   <li>The policy is new.
+ *   <li>Its first pod has become Ready, and the facts were computed without any.
+ *   <li>Input is on its way: the first list of an operator's resources, or the facts of another
+ *       namespace. For example, a Kafka names a ZooKeeper in a namespace that is not watched yet.
+ *       The Kafka's namespace is then a <em>dependent</em> of the ZooKeeper's.
+ * </ul>
  */
 final class LiveFacts {
     private static final Logger LOG = LoggerFactory.getLogger(LiveFacts.class);
 
     /**
-     * After this time {@link #proceed} starts no further namespace, so that events are handled
-     * again.
+     * After this time {@link #refreshSome} starts no further namespace, so that events are handled.
      */
-    private static final long ROUND = Duration.ofMillis(20).toNanos();
+    private static final long ROUND_NANOS = Duration.ofMillis(20).toNanos();
 
-    /**
-     * The shortest pause before a namespace's facts are made again, unless a policy waits for them.
-     */
-    private static final long GAP = Duration.ofMillis(100).toNanos();
+    /** The shortest pause between two refreshes of a namespace, unless a policy is pending. */
+    private static final long MIN_PAUSE_NANOS = Duration.ofMillis(100).toNanos();
 
-    /**
-     * The pause is also this many times as long as the work took: a namespace gets 5 % of the time.
-     */
-    private static final int REST = 19;
+    /** The pause as a multiple of the work, so that a namespace gets at most 5 % of the time. */
+    private static final int PAUSE_FACTOR = 19;
 
-    /**
-     * How often a namespace may give up namespaces that it depended on. A tenant that keeps
-     * changing an address must not make others' namespaces be listed all the time.
-     */
-    private static final long BETWEEN_RELEASES = Duration.ofMinutes(1).toNanos();
-
-    private final FactMaker maker;
-    private final OperatorObjects objects;
+    private final FactMaker presets;
+    private final OperatorObjects operatorObjects;
     private final ViewAssembly assembly;
     private final WatchedNamespaces namespaces;
-    private final Predicate<String> exists;
-    private final AffectedNamespaces changes;
+    private final AffectedNamespaces affected;
     private final NeededNamespaces needs = new NeededNamespaces();
-    private final Map<String, Known> known = new HashMap<>();
+    private final DependencyWatches dependencyWatches;
+    private final Map<String, Refresh> lastRefresh = new HashMap<>();
 
-    /** The namespaces whose facts must be made again. */
-    private final Set<String> due = new LinkedHashSet<>();
+    /** The namespaces that need a refresh, oldest first. */
+    private final Set<String> outdated = new LinkedHashSet<>();
 
-    /** The keys of the policies that wait for their facts, by namespace. */
+    /** The namespaces that need a refresh once their input has arrived. */
+    private final Set<String> awaitingInput = new HashSet<>();
+
+    /** The keys of the pending policies, by namespace. */
     private final Map<String, Set<String>> pending = new HashMap<>();
 
-    /** The namespaces whose facts were made while a list that they need was on its way. */
-    private final Set<String> incomplete = new HashSet<>();
-
-    /** The namespaces that others depend on, and that cannot be listed or watched. */
-    private Set<String> lost = Set.of();
-
-    /** When each namespace last gave up another, if that was within {@link #BETWEEN_RELEASES}. */
-    private final Map<String, Long> releasedAt = new HashMap<>();
-
     /**
-     * The last facts of a namespace.
+     * One computation of a namespace's facts.
      *
-     * @param offers whether the facts were made for other namespaces to use, and with all resources
-     *     listed
-     * @param policies the keys of the policies that the facts were made for
-     * @param withoutMembers the keys of the policies that had no pod at that time
+     * @param servesDependents whether the result has the complete list of the namespace's
+     *     databases, in which its dependents look for those that they need
+     * @param policies the keys of the namespace's policies at that time
+     * @param policiesWithoutPods the keys of the policies that had no pod at that time
      */
-    private record Known(
-            FactMaker.Made made,
-            boolean offers,
+    private record Refresh(
+            FactMaker.Made result,
+            boolean servesDependents,
             Set<String> policies,
-            Set<String> withoutMembers,
+            Set<String> policiesWithoutPods,
             long endedAt,
-            long cost) {}
+            long tookNanos) {}
 
     /**
      * @param exists tests whether a namespace may exist
+     * @param affected collects the namespaces that the view's listener must judge again
      */
     LiveFacts(
-            FactMaker maker,
-            OperatorObjects objects,
+            FactMaker presets,
+            OperatorObjects operatorObjects,
             ViewAssembly assembly,
             WatchedNamespaces namespaces,
             Predicate<String> exists,
-            AffectedNamespaces changes) {
-        this.maker = maker;
-        this.objects = objects;
+            AffectedNamespaces affected) {
+        this.presets = presets;
+        this.operatorObjects = operatorObjects;
         this.assembly = assembly;
         this.namespaces = namespaces;
-        this.exists = exists;
-        this.changes = changes;
+        this.affected = affected;
+        this.dependencyWatches = new DependencyWatches(needs, namespaces, exists, outdated::add);
     }
 
-    /** Hears of a change of the view. */
+    /** Marks the namespace whose facts a change of the view may alter. */
     void note(Change change) {
         switch (change) {
             case Change.PodPut(var pod) -> notePod(pod);
-            case Change.PodGone(String namespace, _) -> touch(namespace);
-            case Change.StatefulSetPut(var owner) -> touch(owner.namespace());
-            case Change.StatefulSetGone(String namespace, _) -> touch(namespace);
-            case Change.ClaimPut(var claim) -> touch(claim.namespace());
-            case Change.ClaimGone(String namespace, _) -> touch(namespace);
-            case Change.PolicyGone(String namespace, _) -> touch(namespace);
-            case Change.ProtectionPut(String namespace, _) -> touch(namespace);
+            case Change.PodGone(String namespace, _) -> markOutdated(namespace);
+            case Change.StatefulSetPut(var owner) -> markOutdated(owner.namespace());
+            case Change.StatefulSetGone(String namespace, _) -> markOutdated(namespace);
+            case Change.ClaimPut(var claim) -> markOutdated(claim.namespace());
+            case Change.ClaimGone(String namespace, _) -> markOutdated(namespace);
+            case Change.PolicyGone(String namespace, _) -> markOutdated(namespace);
+            case Change.ProtectionPut(String namespace, _) -> markOutdated(namespace);
             case Change.PolicyPut(var policy) -> notePolicy(policy.namespace(), policy.key());
+            // A volume without a list of copies may depend on a storage system such as Ceph.
             case Change.VolumePut(var volume)
                     when !(volume.copies() instanceof VolumeState.Copies.Listed) ->
                     Optional.ofNullable(assembly.view().claimOf(volume.name()))
-                            .ifPresent(claim -> touch(claim.substring(0, claim.indexOf('/'))));
+                            .ifPresent(
+                                    claim -> markOutdated(claim.substring(0, claim.indexOf('/'))));
             default -> {}
         }
     }
 
     private void notePolicy(String namespace, String key) {
-        touch(namespace);
-        @Nullable Known last = known.get(namespace);
+        markOutdated(namespace);
+        @Nullable Refresh last = lastRefresh.get(namespace);
         if (last == null || !last.policies.contains(key)) {
             markPending(namespace, key);
         }
     }
 
     private void notePod(PodState pod) {
-        touch(pod.namespace());
-        @Nullable Known last = known.get(pod.namespace());
-        if (last == null || last.withoutMembers.isEmpty() || !pod.ready()) {
+        markOutdated(pod.namespace());
+        @Nullable Refresh last = lastRefresh.get(pod.namespace());
+        if (last == null || last.policiesWithoutPods.isEmpty() || !pod.ready()) {
             return;
         }
         for (PolicyMembers policy : assembly.view().policiesOf(pod)) {
             String key = policy.policy().key();
-            if (last.withoutMembers.contains(key) && hasMembers(policy)) {
+            if (last.policiesWithoutPods.contains(key) && hasMembers(policy)) {
                 markPending(pod.namespace(), key);
             }
         }
@@ -167,23 +158,24 @@ final class LiveFacts {
     }
 
     /** Marks a namespace in which something has changed that presets may read. */
-    void touch(String namespace) {
-        due.add(namespace);
+    void markOutdated(String namespace) {
+        outdated.add(namespace);
+    }
+
+    /** Is told that a Namespace was added, changed or deleted. */
+    void noteNamespace(String name) {
+        dependencyWatches.noteNamespace(name);
+    }
+
+    /** Notices what changes without an event, such as a watch that fails. Call it regularly. */
+    void tick() {
+        dependencyWatches.tick();
     }
 
     /**
-     * Is told that a Namespace was added, changed or deleted. If its existence has changed, the
-     * namespaces whose databases name it get new facts.
+     * Returns the namespaces with a database that may need one in this namespace. That can be the
+     * namespace itself.
      */
-    void noteNamespace(String name) {
-        // A named namespace is needed only while it exists. So either it exists and is not needed
-        // yet, or it is gone and still needed.
-        if (exists.test(name) == needs.dependentsOf(name).isEmpty()) {
-            due.addAll(needs.naming(name));
-        }
-    }
-
-    /** The namespaces whose answers may change with the volumes or reports of this one. */
     Set<String> dependentsOf(String namespace) {
         Set<String> all = new HashSet<>(needs.dependentsOf(namespace));
         if (!assembly.view().facts(namespace).needs().found().isEmpty()) {
@@ -192,166 +184,116 @@ final class LiveFacts {
         return all;
     }
 
-    /**
-     * Notices what changes without an event: a needed namespace can no longer be watched or can be
-     * again, or a namespace may give up others again.
-     */
-    void look() {
-        Set<String> now =
-                needs.all().stream()
-                        .filter(name -> namespaces.whyUnlisted(name).isPresent())
-                        .collect(Collectors.toSet());
-        for (String name : needs.all()) {
-            if (now.contains(name) != lost.contains(name)) {
-                due.add(name);
-                due.addAll(needs.dependentsOf(name));
-            }
-        }
-        lost = now;
-        List<String> over =
-                releasedAt.entrySet().stream()
-                        .filter(each -> System.nanoTime() - each.getValue() > BETWEEN_RELEASES)
-                        .map(Map.Entry::getKey)
-                        .toList();
-        over.forEach(releasedAt::remove);
-        due.addAll(over);
-    }
-
-    /** Whether {@link #proceed} should be called soon, even if no event comes. */
+    /** Whether {@link #refreshSome} should be called soon, even if no event comes. */
     boolean hasWork() {
-        return !due.isEmpty() || !incomplete.isEmpty();
+        return !outdated.isEmpty() || !awaitingInput.isEmpty();
     }
 
     boolean hasPending() {
         return !pending.isEmpty();
     }
 
-    /** Makes the facts of the namespaces that are due, for about one {@link #ROUND}. */
-    void proceed() {
+    /**
+     * Refreshes outdated namespaces for one round, and tells the view which policies are pending.
+     */
+    void refreshSome() {
         long start = System.nanoTime();
-        incomplete.stream()
-                .filter(namespace -> !objects.isReading(namespace) && !lacksOffer(namespace))
-                .forEach(due::add);
+        awaitingInput.stream()
+                .filter(namespace ->
+                        !operatorObjects.isReading(namespace) && !awaitsDependency(namespace))
+                .forEach(outdated::add);
         // Pending policies come first: evictions and their status wait for them.
         Set<String> order = new LinkedHashSet<>(pending.keySet());
-        order.addAll(due);
+        order.addAll(outdated);
         for (String namespace : order) {
-            if (System.nanoTime() - start > ROUND) {
+            if (System.nanoTime() - start > ROUND_NANOS) {
                 break;
             }
-            if (due.contains(namespace)
-                    && hasRested(namespace)
+            if (outdated.contains(namespace)
+                    && isPauseOver(namespace)
                     && !namespaces.isListing(namespace)
                     && !namespaces.isRetrying(namespace)) {
-                due.remove(namespace);
-                make(namespace);
+                outdated.remove(namespace);
+                refresh(namespace);
             }
         }
         pending.forEach((namespace, policies) ->
                 assembly.put(namespace, assembly.view().facts(namespace).withPending(policies)));
     }
 
-    private boolean hasRested(String namespace) {
-        @Nullable Known last = known.get(namespace);
-        return last == null
-                || System.nanoTime() - last.endedAt
-                        >= (isAwaited(namespace, last)
-                                ? last.cost
-                                : Math.max(GAP, REST * last.cost));
+    private boolean isPauseOver(String namespace) {
+        @Nullable Refresh last = lastRefresh.get(namespace);
+        if (last == null) {
+            return true;
+        }
+        long pause =
+                isUrgent(namespace, last)
+                        ? last.tookNanos
+                        : Math.max(MIN_PAUSE_NANOS, PAUSE_FACTOR * last.tookNanos);
+        return System.nanoTime() - last.endedAt >= pause;
     }
 
-    /** Whether a policy of this namespace, or of one that needs it, waits for its facts. */
-    private boolean isAwaited(String namespace, Known last) {
+    /** Whether a policy of this namespace, or of a dependent, is pending until this refresh. */
+    private boolean isUrgent(String namespace, Refresh last) {
         return pending.containsKey(namespace)
-                || (!last.offers
+                || (!last.servesDependents
                         && needs.dependentsOf(namespace).stream().anyMatch(pending::containsKey));
     }
 
     /** Whether this namespace depends on another whose facts are still to come. */
-    private boolean lacksOffer(String namespace) {
+    private boolean awaitsDependency(String namespace) {
         return needs.dependenciesOf(namespace).stream()
-                .filter(other ->
-                        Optional.ofNullable(known.get(other)).filter(Known::offers).isEmpty())
-                .anyMatch(other -> namespaces.whyUnlisted(other).isEmpty());
+                .anyMatch(other -> !servesDependents(other) && dependencyWatches.isReadable(other));
     }
 
-    /**
-     * Makes the facts of one namespace and puts them into the view. Its policies stay pending if a
-     * list was missing, and the namespaces that depend on it are marked if it has changed for them.
-     */
-    private void make(String namespace) {
+    private boolean servesDependents(String namespace) {
+        @Nullable Refresh last = lastRefresh.get(namespace);
+        return last != null && last.servesDependents;
+    }
+
+    /** Computes the facts of one namespace, and puts them into the view. */
+    private void refresh(String namespace) {
         ClusterView view = assembly.view();
-        // Whether databases of other namespaces depend on this one, and its objects can be listed.
-        boolean offered =
-                !needs.dependentsOf(namespace).isEmpty()
-                        && namespaces.whyUnlisted(namespace).isEmpty();
-        Set<String> policies =
-                view.policies(namespace).stream()
-                        .map(members -> members.policy().key())
-                        .collect(Collectors.toSet());
-        if (policies.isEmpty() && !offered) {
+        boolean forDependents =
+                !needs.dependentsOf(namespace).isEmpty() && dependencyWatches.isReadable(namespace);
+        Set<String> policies = policyKeys(view, namespace, _ -> true);
+        if (policies.isEmpty() && !forDependents) {
             forget(namespace);
             return;
         }
         long start = System.nanoTime();
-        FactMaker.Made made = callPresets(view, namespace, offered, policies);
-        dependOn(namespace, made.lookedAt());
-        // Whether the presets asked for operators' objects whose first list had not arrived.
-        boolean early = objects.takeAskedEarly(namespace);
-        @Nullable Known before = known.get(namespace);
-
-        // Until these lists, and the facts of the namespaces that this one needs, have arrived, its
-        // policies are pending: they give no answers.
-        if (early || lacksOffer(namespace)) {
-            incomplete.add(namespace);
+        FactMaker.Made result = callPresets(view, namespace, forDependents, policies);
+        dependencyWatches.setDependencies(namespace, result.lookedAt());
+        // An operator's resources are watched only once a preset has asked for them.
+        boolean awaitsOperatorList = operatorObjects.takeAskedEarly(namespace);
+        if (awaitsOperatorList || awaitsDependency(namespace)) {
+            awaitingInput.add(namespace);
             policies.forEach(key -> markPending(namespace, key));
         } else {
-            incomplete.remove(namespace);
+            awaitingInput.remove(namespace);
             pending.remove(namespace);
         }
         long end = System.nanoTime();
-        known.put(
+
+        tellDependents(namespace, result);
+        lastRefresh.put(
                 namespace,
-                new Known(
-                        made,
-                        offered && !early,
+                new Refresh(
+                        result,
+                        forDependents && !awaitsOperatorList,
                         policies,
-                        withoutMembers(view, namespace),
+                        policyKeys(view, namespace, policy -> !hasMembers(policy)),
                         end,
                         end - start));
-        // The outline sums up which databases this namespace has. If it changes, the
-        // namespaces that depend on this one must look again for theirs.
-        if (before == null || !before.made.outline().equals(made.outline())) {
-            due.addAll(needs.dependentsOf(namespace));
-        }
-        // If only the members of those databases change, the facts stay, but whoever listens to the
-        // view must judge the dependent namespaces again.
-        if (before == null || !before.made.members().equals(made.members())) {
-            needs.dependentsOf(namespace).forEach(changes::addBusy);
-        }
-        DatabaseFacts facts = made.facts();
-        for (String other : made.lookedAt()) {
-            Optional<String> why = whyUnread(namespace, other);
-            facts = why.isPresent() ? facts.withUnread(policies, why.get()) : facts;
-        }
-        assembly.put(namespace, facts.withPending(pending.getOrDefault(namespace, Set.of())));
+        publish(namespace, result, policies);
     }
 
-    private static Set<String> withoutMembers(ClusterView view, String namespace) {
+    private static Set<String> policyKeys(
+            ClusterView view, String namespace, Predicate<PolicyMembers> filter) {
         return view.policies(namespace).stream()
-                .filter(policy -> !hasMembers(policy))
-                .map(policy -> policy.policy().key())
+                .filter(filter)
+                .map(members -> members.policy().key())
                 .collect(Collectors.toSet());
-    }
-
-    private Optional<String> whyUnread(String namespace, String other) {
-        return needs.dependenciesOf(namespace).contains(other)
-                ? namespaces.whyUnlisted(other)
-                : Optional.of(other)
-                        .filter(exists)
-                        .map(_ ->
-                                "Holdfast watches at most %d other namespaces for needed databases, and not %s"
-                                        .formatted(NeededNamespaces.MOST, other));
     }
 
     /**
@@ -359,9 +301,9 @@ final class LiveFacts {
      * answers for its own namespace.
      */
     private FactMaker.Made callPresets(
-            ClusterView view, String namespace, boolean offered, Set<String> policies) {
+            ClusterView view, String namespace, boolean forDependents, Set<String> policies) {
         try {
-            return maker.of(view, namespace, offered, objects);
+            return presets.of(view, namespace, forDependents, operatorObjects);
         } catch (RuntimeException | StackOverflowError e) {
             LOG.atError()
                     .setCause(e)
@@ -376,31 +318,43 @@ final class LiveFacts {
         }
     }
 
-    /** Records the other namespaces that this one depends on, and starts or ends their watches. */
-    private void dependOn(String namespace, Set<String> others) {
-        boolean dropsSome = !others.containsAll(needs.dependenciesOf(namespace));
-        // A namespace may drop others only once in a while. The map records that it does so now.
-        boolean releases =
-                dropsSome && releasedAt.putIfAbsent(namespace, System.nanoTime()) == null;
-        // The namespaces that have just got their first dependent, or lost their last.
-        for (String changed : needs.put(namespace, others, exists, releases)) {
-            namespaces.need(changed, !needs.dependentsOf(changed).isEmpty());
-            touch(changed);
+    /**
+     * Compares a namespace's new result with its last one, and marks the dependents if it differs.
+     */
+    private void tellDependents(String namespace, FactMaker.Made result) {
+        @Nullable Refresh last = lastRefresh.get(namespace);
+        // The outline says which databases there are, so dependents must look for theirs again.
+        if (last == null || !last.result.outline().equals(result.outline())) {
+            outdated.addAll(needs.dependentsOf(namespace));
+        }
+        // A ZooKeeper that loses a member changes no fact about its Kafka, but the Kafka's answers.
+        if (last == null || !last.result.members().equals(result.members())) {
+            needs.dependentsOf(namespace).forEach(affected::addBusy);
         }
     }
 
+    /** Puts facts into the view, with the cause for each needed namespace that cannot be read. */
+    private void publish(String namespace, FactMaker.Made result, Set<String> policies) {
+        DatabaseFacts facts = result.facts();
+        for (String other : result.lookedAt()) {
+            Optional<String> why = dependencyWatches.whyUnread(namespace, other);
+            facts = why.isPresent() ? facts.withUnread(policies, why.get()) : facts;
+        }
+        assembly.put(namespace, facts.withPending(pending.getOrDefault(namespace, Set.of())));
+    }
+
     private void forget(String namespace) {
-        dependOn(namespace, Set.of());
-        known.remove(namespace);
-        maker.forget(namespace);
-        due.addAll(needs.dependentsOf(namespace));
+        dependencyWatches.setDependencies(namespace, Set.of());
+        lastRefresh.remove(namespace);
+        presets.forget(namespace);
+        outdated.addAll(needs.dependentsOf(namespace));
         pending.remove(namespace);
-        incomplete.remove(namespace);
+        awaitingInput.remove(namespace);
         assembly.put(namespace, DatabaseFacts.NONE);
         // The web page may ask about the databases of a namespace without a policy.
         if (!assembly.view().hasPods(namespace)
                 && assembly.view().protection(namespace).isEmpty()) {
-            objects.forget(namespace);
+            operatorObjects.forget(namespace);
         }
     }
 }

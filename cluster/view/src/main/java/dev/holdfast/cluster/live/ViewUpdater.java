@@ -284,7 +284,7 @@ final class ViewUpdater implements Runnable {
                 assembly.put(changed);
             }
             case ViewEvent.Touched(String namespace) -> {
-                facts.touch(namespace);
+                facts.markOutdated(namespace);
                 changes.addBusy(namespace);
             }
             case ViewEvent.Call(Runnable work) -> work.run();
@@ -384,7 +384,7 @@ final class ViewUpdater implements Runnable {
             source.markListed();
             namespaces.listedFirst(source);
             if (!source.namespace().isEmpty()) {
-                facts.touch(source.namespace());
+                facts.markOutdated(source.namespace());
             }
         }
     }
@@ -404,7 +404,7 @@ final class ViewUpdater implements Runnable {
         assembly.halfRead("", watches.areNamespacesBehind());
         @Nullable String unlisted = missing == null ? null : watches.stillMissing();
         if (unlisted == null) {
-            facts.proceed();
+            facts.refreshSome();
         }
         view = assembly.view();
         published.forEach(Runnable::run);
@@ -452,7 +452,7 @@ final class ViewUpdater implements Runnable {
             sourcesSpoke = true;
             watches.all().forEach(ResourceWatch::look);
             namespaces.look();
-            facts.look();
+            facts.tick();
             watches.lookAtHealth(missing == null);
         }
     }
