@@ -56,7 +56,10 @@ final class AssembledVolumes {
     /** The volumes that have no PersistentVolume, by their names in the view. */
     private final Map<String, Keyed> onlyInStorage = new HashMap<>();
 
-    /** The drivers that a StorageClass or a CSIDriver has named. */
+    /**
+     * The drivers that a StorageClass or a CSIDriver has named. None is removed, because deleting
+     * these objects deletes no data.
+     */
     private final Set<String> installed = new HashSet<>();
 
     private final Function<String, @Nullable VolumeState> published;

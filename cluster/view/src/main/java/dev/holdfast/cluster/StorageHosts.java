@@ -19,8 +19,11 @@ import java.util.Set;
 final class StorageHosts {
     private final List<StorageProfile> profiles;
 
-    /** By profile, the names of the nodes with disks. */
-    private final Map<String, Set<String>> hosts = new HashMap<>();
+    /**
+     * By profile and by the name of each node with disks, how many objects say so. A node that
+     * joins its storage system anew may be listed twice for a while.
+     */
+    private final Map<String, Map<String, Integer>> hosts = new HashMap<>();
 
     private final Set<String> unread = new HashSet<>();
 
@@ -30,10 +33,16 @@ final class StorageHosts {
 
     /** Replaces what an object of a storage system said about nodes with what it says now. */
     void replace(List<StorageFact.NodeOf> before, List<StorageFact.NodeOf> now) {
-        before.forEach(fact -> of(fact.profile()).remove(fact.node()));
-        now.stream()
-                .filter(fact -> !fact.diskless())
-                .forEach(fact -> of(fact.profile()).add(fact.node()));
+        before.forEach(fact -> count(fact, -1));
+        now.forEach(fact -> count(fact, 1));
+    }
+
+    private void count(StorageFact.NodeOf fact, int change) {
+        if (!fact.diskless()) {
+            Map<String, Integer> counts = of(fact.profile());
+            counts.merge(fact.node(), change, Integer::sum);
+            counts.remove(fact.node(), 0);
+        }
     }
 
     void trust(StorageProfile profile, CopyIndex.Trust trust) {
@@ -58,7 +67,7 @@ final class StorageHosts {
      */
     List<String> driversWithoutDisks(String node, NodeState.MissingDrivers missing) {
         return known().stream()
-                .filter(profile -> !of(profile.name()).contains(node))
+                .filter(profile -> !of(profile.name()).containsKey(node))
                 .filter(profile ->
                         !profile.runsOutside()
                                 || !Collections.disjoint(profile.drivers(), missing.names()))
@@ -66,7 +75,7 @@ final class StorageHosts {
                 .toList();
     }
 
-    private Set<String> of(String profile) {
-        return hosts.computeIfAbsent(profile, _ -> new HashSet<>());
+    private Map<String, Integer> of(String profile) {
+        return hosts.computeIfAbsent(profile, _ -> new HashMap<>());
     }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
+import dev.holdfast.cluster.object.StorageFact;
 import dev.holdfast.cluster.storage.CopyIndex.Trust;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.cluster.storage.StorageProfiles;
@@ -356,6 +357,35 @@ class ViewAssemblyTest {
 
         assembly.remove(id);
         assertThat(assembly.view().storageClass("disk")).isNull();
+    }
+
+    /** A node that joins its storage system anew may be listed twice for a while. */
+    @Test
+    void aNodeHasDisksUntilTheLastObjectThatSaysSoIsGone() {
+        put("{apiVersion: v1, kind: Node, metadata: {name: a}}");
+        putStorageNode("other", "b");
+        ObjectId former = putStorageNode("former", "a");
+        ObjectId current = putStorageNode("current", "a");
+
+        assembly.remove(former);
+        assertThat(requireNonNull(assembly.view().node("a")).withoutCopies()).isEmpty();
+
+        assembly.remove(current);
+        assertThat(requireNonNull(assembly.view().node("a")).withoutCopies())
+                .contains("driver.longhorn.io");
+    }
+
+    private ObjectId putStorageNode(String name, String node) {
+        ObjectId id = new ObjectId("longhorn.io", "Node", "longhorn-system", name);
+        StorageFact hasDisks =
+                new StorageFact.NodeOf(
+                        "longhorn",
+                        node,
+                        /* down= */ false,
+                        /* diskless= */ false,
+                        Optional.empty());
+        assembly.put(Map.of(id, List.of(hasDisks)));
+        return id;
     }
 
     @Test
