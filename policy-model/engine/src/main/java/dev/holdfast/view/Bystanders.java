@@ -81,7 +81,8 @@ public final class Bystanders {
         return !pod.claims().isEmpty()
                 || pod.needs().storesOnNode()
                 || pod.needs().notModelled().contains(PodNeeds.HOST_DATA)
-                || !pod.annotations().getOrDefault(WellKnown.DATA, "none").equals("none");
+                || !WellKnown.dataValue(pod.annotations().getOrDefault(WellKnown.DATA, "none"))
+                        .equals("none");
     }
 
     /**

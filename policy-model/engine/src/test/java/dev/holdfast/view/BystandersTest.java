@@ -2,6 +2,7 @@ package dev.holdfast.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.policy.WellKnown;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,5 +68,16 @@ final class BystandersTest {
         assertThat(Bystanders.among(List.of(pod("member", member), pod("other", other))))
                 .map(PodState::name)
                 .isEqualTo(standsBy ? List.of("other") : List.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"none, true", "None, true", "' NONE ', true", "majority, false"})
+    void theDataAnnotationIsReadWhateverItsCaseAndSpaces(String value, boolean standsBy) {
+        PodState exporter =
+                pod("exporter", "ReplicaSet nginx none")
+                        .with(pod -> pod.annotations = Map.of(WellKnown.DATA, value));
+
+        assertThat(Bystanders.among(List.of(pod("member", "StatefulSet etcd claim"), exporter)))
+                .isEqualTo(standsBy ? List.of(exporter) : List.of());
     }
 }

@@ -1,6 +1,7 @@
 package dev.holdfast.policy;
 
 import java.util.List;
+import java.util.Locale;
 
 /** Every label, annotation and resource that Holdfast reads or writes. */
 public final class WellKnown {
@@ -338,4 +339,9 @@ public final class WellKnown {
     public static final String SPEC_DIGEST = "holdfast.dev/spec-digest";
 
     private WellKnown() {}
+
+    /** Returns the value that a text in {@link #DATA} means. Case and outer spaces do not count. */
+    public static String dataValue(String text) {
+        return text.strip().toLowerCase(Locale.ROOT);
+    }
 }

@@ -18,7 +18,6 @@ import dev.holdfast.view.StatelessPods;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -77,7 +76,7 @@ public final class NewPods {
         ClusterView view = viewWith(owner);
         Optional<String> dataAnnotation = Workload.annotation(view, PresetResources.NONE, pod);
         if (dataAnnotation.isPresent()) {
-            return WITH_POLICY.contains(dataAnnotation.get().strip().toLowerCase(Locale.ROOT));
+            return WITH_POLICY.contains(dataAnnotation.get());
         }
         boolean stateless =
                 pod.owner().map(its -> StatelessPods.OWNERS.contains(its.kind())).orElse(true);

@@ -7,7 +7,6 @@ import dev.holdfast.view.PodState;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,7 +33,7 @@ public final class DataAnnotations {
     public DataAnnotations(ClusterView view, PresetResources resources, List<PodState> pods) {
         for (PodState pod : pods) {
             Workload.annotation(view, resources, pod)
-                    .ifPresent(text -> words.put(pod.key(), text.strip().toLowerCase(Locale.ROOT)));
+                    .ifPresent(value -> words.put(pod.key(), value));
             if (pod.ordinal().isPresent() && !NONE.equals(words.get(pod.key()))) {
                 keeping.add(Workload.ownerKey(pod));
             }

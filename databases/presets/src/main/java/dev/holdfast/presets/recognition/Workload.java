@@ -222,7 +222,10 @@ public record Workload(List<PodState> pods) {
                 > 1;
     }
 
-    /** The value of {@link WellKnown#DATA} on the pod's StatefulSet or Deployment, or on itself. */
+    /**
+     * The value of {@link WellKnown#DATA} on the pod's StatefulSet or Deployment, or on itself, in
+     * lower case.
+     */
     public static Optional<String> annotation(
             ClusterView view, PresetResources resources, PodState pod) {
         return statefulSet(view, pod)
@@ -231,7 +234,8 @@ public record Workload(List<PodState> pods) {
                         deployment(resources, pod)
                                 .map(ANNOTATION::text)
                                 .filter(value -> !value.isEmpty()))
-                .or(() -> Optional.ofNullable(pod.annotations().get(WellKnown.DATA)));
+                .or(() -> Optional.ofNullable(pod.annotations().get(WellKnown.DATA)))
+                .map(WellKnown::dataValue);
     }
 
     /** Whether {@link WellKnown#MOVE_BACK} is true on the pod's StatefulSet, or else on itself. */

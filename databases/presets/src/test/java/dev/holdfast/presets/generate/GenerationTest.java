@@ -24,6 +24,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which policies a protected namespace gets, and when they change. */
 final class GenerationTest {
@@ -367,6 +368,19 @@ final class GenerationTest {
         assertThat(cluster.view().policiesOf(cluster.pod("exporter"))).isEmpty();
         db.lose("exporter");
         assertThat(db.keep()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "None", " NONE "})
+    void anExporterThatIsAnnotatedToKeepNoDataChangesNoPolicy(String value) {
+        db.set("kv", 3, annotated("majority"));
+        DataPlacementPolicy alone = db.policy();
+        cluster.put(new Change.PolicyGone("db", alone.name()));
+
+        cluster.pod("exporter", "a1", Map.of("app", "kv", "component", "export"))
+                .change("exporter", pod -> pod.annotations = Map.of(WellKnown.DATA, value));
+
+        assertThat(db.policy().spec()).isEqualTo(alone.spec());
     }
 
     @Test
