@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * that updates the view.
  *
  * <p>Where the old facts would mislead, a policy is {@linkplain DatabaseFacts#pending pending}: it
- * gives no answers until the next refresh. That is so in three cases:
+ * gives no answers until a refresh has had all its input. That is so in three cases:
  *
  * <ul>
  *   <li>The policy is new.
@@ -49,7 +49,10 @@ final class LiveFacts {
     /** The shortest pause between two refreshes of a namespace, unless a policy is pending. */
     private static final long MIN_PAUSE_NANOS = Duration.ofMillis(100).toNanos();
 
-    /** The pause as a multiple of the work, so that a namespace gets at most 5 % of the time. */
+    /**
+     * The pause as a multiple of the work, unless a policy is pending: a namespace gets 5 % of the
+     * time.
+     */
     private static final int PAUSE_FACTOR = 19;
 
     private final FactMaker presets;

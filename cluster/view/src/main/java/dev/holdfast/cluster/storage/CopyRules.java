@@ -55,6 +55,7 @@ import java.util.stream.Collectors;
  * @param since where a copy tells when it last became current; the latest time counts
  * @param id a value that differs for a new copy on the same node
  * @param filled where a copy tells when its last rebuild ended
+ * @param peers how a copy tells of its connections to the other copies
  * @param outside whether copies may lie on hosts that are no nodes. The states must then tell
  *     whether the host is online
  */
@@ -96,6 +97,7 @@ public record CopyRules(
         since = List.copyOf(since);
     }
 
+    /** Returns these rules with their resource replaced. */
     CopyRules from(UnaryOperator<ApiResource> own) {
         return new CopyRules(
                 own.apply(resource),
@@ -157,31 +159,50 @@ public record CopyRules(
      * @param siblings all items of the same object
      */
     ListedCopy read(Object item, List<?> siblings) {
-        StateRule rule = ruleOf(item);
-        // Items that work only together are current only if all of them are.
-        if (rule.state == Copy.State.Current && together.orElse(false)) {
-            rule =
-                    siblings.stream()
-                            .map(this::ruleOf)
-                            .filter(other -> other.state != Copy.State.Current)
-                            .findFirst()
-                            .orElse(rule);
-        }
-        long time = since.stream().mapToLong(path -> seconds(path.text(item))).max().orElse(0);
-        return new ListedCopy(
-                new Copy(
-                        SharedValues.of(node.text(item)),
-                        rule.state == Copy.State.Current ? stateOfCurrent(item) : rule.state,
-                        time,
-                        past(item),
-                        rule.diskless ? Copy.Standing.DISKLESS : Copy.Standing.USUAL),
-                disk.map(path -> path.text(item)).orElse(""),
-                ProfileCondition.any(clients, item),
-                rule.alone,
-                ProfileCondition.any(deleted, item),
-                quorum.flatMap(path -> UsableCopies.stated(path.text(item))),
+        StateRule rule = ruleAmong(item, siblings);
+        String diskName = disk.map(path -> path.text(item)).orElse("");
+        boolean isClient = ProfileCondition.any(clients, item);
+        boolean isBeingDeleted = ProfileCondition.any(deleted, item);
+        var statedQuorum = quorum.flatMap(path -> UsableCopies.stated(path.text(item)));
+        // Thousands of copies have the same connections and node names, so equal values are shared.
+        ListedCopy.Links connections =
                 peers.map(rules -> SharedValues.of(rules.linksOf(item)))
-                        .orElse(ListedCopy.Links.NONE));
+                        .orElse(ListedCopy.Links.NONE);
+        return new ListedCopy(
+                copy(item, rule),
+                diskName,
+                isClient,
+                rule.alone,
+                isBeingDeleted,
+                statedQuorum,
+                connections);
+    }
+
+    private Copy copy(Object item, StateRule rule) {
+        Copy.State state = rule.state == Copy.State.Current ? stateOfCurrent(item) : rule.state;
+        long currentSince =
+                since.stream().mapToLong(path -> seconds(path.text(item))).max().orElse(0);
+        return new Copy(
+                SharedValues.of(node.text(item)),
+                state,
+                currentSince,
+                past(item),
+                rule.diskless ? Copy.Standing.DISKLESS : Copy.Standing.USUAL);
+    }
+
+    /**
+     * Returns an item's rule. Items that work only together are current only if all of them are.
+     */
+    private StateRule ruleAmong(Object item, List<?> siblings) {
+        StateRule own = ruleOf(item);
+        if (own.state != Copy.State.Current || !together.orElse(false)) {
+            return own;
+        }
+        return siblings.stream()
+                .map(this::ruleOf)
+                .filter(other -> other.state != Copy.State.Current)
+                .findFirst()
+                .orElse(own);
     }
 
     private StateRule ruleOf(Object item) {
@@ -205,7 +226,7 @@ public record CopyRules(
                 : new Copy.Past(
                         id.map(its -> its.text(item).hashCode()).orElse(0),
                         filled.map(path -> seconds(path.text(item))).orElse(0L),
-                        0);
+                        /* wiped= */ 0);
     }
 
     private static long seconds(String time) {

@@ -81,7 +81,8 @@ final class Discovery {
         List<RecognisedDatabase> databases = recognise(pods, presets, dataPods);
         addPolicies(pods, databases, annotations, dataPods);
 
-        // A database's own reports are compared with its real pods only.
+        // A database's own reports are compared with its real pods only, and before
+        // RequiredEvidence marks roles as uncertain, which hides that they are reported.
         List<Change> removalOfStandIns = removalOfStandIns(pods);
         ReportedRoles reported = new ReportedRoles(judged.with(removalOfStandIns));
         judged.replaceAssumptions(reported);

@@ -126,7 +126,10 @@ public final class JudgedView {
         return addedPolicies;
     }
 
-    /** Lets fresh reports take the place of what the added policies assume. */
+    /**
+     * Updates {@link #addedPolicies}, so that they name no assumption that a fresh report has
+     * settled. The view does not change.
+     */
     void replaceAssumptions(ReportedRoles reported) {
         addedPolicies.replaceAll(reported::told);
     }

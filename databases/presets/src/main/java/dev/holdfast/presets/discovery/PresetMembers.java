@@ -50,8 +50,8 @@ final class PresetMembers {
     /**
      * The members of a role.
      *
-     * @param size the number of members that hold the same data, including missing ones; with
-     *     shards, that of the largest shard
+     * @param size the number of members, including missing ones; with several replica groups, such
+     *     as shards, that of the largest
      */
     record Count(List<PodState> pods, int size) {}
 
@@ -79,7 +79,10 @@ final class PresetMembers {
         return formerClaims;
     }
 
-    /** Returns a policy's selector for some pods of the database, and for its missing members. */
+    /**
+     * Returns a policy's selector for some pods of the database and for the stand-ins that {@link
+     * #selectorField} has added. With no pods, it selects the whole database.
+     */
     Map<String, Object> selectorOf(List<PodState> pods) {
         if (pods.isEmpty() || pods.size() == database.pods().size()) {
             return selector;

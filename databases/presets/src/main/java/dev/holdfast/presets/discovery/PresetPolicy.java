@@ -32,7 +32,8 @@ import java.util.function.Predicate;
  * each role, {@link PresetMembers} counts the members, and {@link RoleReader} fills the preset's
  * template with that count and with the database's settings.
  *
- * <p>Roles are trees of maps here, with the fields of a policy's YAML.
+ * <p>The <em>subject</em> of a role is the database, or one of its objects with a replication of
+ * its own, such as a Kafka topic. Roles are trees of maps here, with the fields of a policy's YAML.
  */
 final class PresetPolicy {
     private final JudgedView judged;
@@ -90,7 +91,7 @@ final class PresetPolicy {
         // A pod that keeps data and has no role is left out, so that the general rules judge it.
         List<PodState> covered =
                 database.pods().stream()
-                        .filter(pod -> podsWithRole.contains(pod.name()) || !keepsData(pod))
+                        .filter(pod -> podsWithRole.contains(pod.name()) || !needsRole(pod))
                         .toList();
         Map<String, Object> selector = members.selectorOf(covered);
         String name = judged.freeName(database.namespace(), database.policyName());
@@ -123,7 +124,7 @@ final class PresetPolicy {
         return volumeRoles;
     }
 
-    private boolean keepsData(PodState pod) {
+    private boolean needsRole(PodState pod) {
         return (Workload.hasDisk(pod) && !settings.isUnneeded(pod))
                 || ReportedRoles.isInGroup(judged.view(), pod);
     }
@@ -143,10 +144,12 @@ final class PresetPolicy {
     private boolean addIfApplies(PresetRole role, DatabaseSettings subject) {
         Optional<Map<String, Object>> selectorField = members.selectorField(role, subject);
         if (selectorField.isEmpty()) {
+            // The role has a condition for its members, and no pod meets it.
             return false;
         }
         Template template = new Template(role, subject, selectorField.get());
         Count count = members.count(template.unfilled());
+        // Recorded even if the role does not apply, because a later role may take this size.
         sizes.merge(role.name(), Math.max(1, count.size()), Math::max);
         if (!template.appliesTo(count)) {
             return false;
@@ -219,7 +222,8 @@ final class PresetPolicy {
      * A preset's role for one subject, before its number of members is filled in.
      *
      * @param subject the settings of the database, or of one object such as a Kafka topic
-     * @param selectorField selects the members, where the preset chooses them by a condition
+     * @param selectorField selects the members, where the preset chooses them by a condition;
+     *     otherwise an empty map
      */
     private record Template(
             PresetRole role, DatabaseSettings subject, Map<String, Object> selectorField) {
@@ -232,7 +236,10 @@ final class PresetPolicy {
             return new RoleReader.Read(PolicyTree.merged(read.role(), selectorField), read.basis());
         }
 
-        /** Fills in the role without its selector, which is enough to learn factor and quorum. */
+        /**
+         * Fills in the role without {@code selectorField}, which is enough to learn factor and
+         * quorum.
+         */
         RoleReader.Read read(List<PodState> pods, int size) {
             return RoleReader.read(role, settingsOf(pods, size));
         }

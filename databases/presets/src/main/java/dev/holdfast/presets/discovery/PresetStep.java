@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A preset describes the databases of an operator or a chart, but it must not overrule what a user
  * has written. This step of a {@link Discovery} gives a recognised database its preset's policy,
- * unless one of its pods has a policy or the annotation {@code holdfast.dev/data}.
+ * unless one of its pods has a policy or the annotation {@code holdfast.dev/data}, or the {@link
+ * PresetMode} generates no policies.
  */
 final class PresetStep {
     private final JudgedView judged;
@@ -28,7 +29,10 @@ final class PresetStep {
     private final DatabaseGrowth growth;
     private final RecognisedStorage storage;
 
-    /** By the key of each recognised pod, the explanation to show if it gets no policy here. */
+    /**
+     * By the key of each pod whose preset has roles, the explanation to show if it gets no policy
+     * here.
+     */
     private final Map<String, String> explanations = new HashMap<>();
 
     /**
@@ -68,7 +72,10 @@ final class PresetStep {
         }
     }
 
-    /** Says why a workload got no policy from the preset that knows it; empty if none knows it. */
+    /**
+     * Says why a workload got no policy from the preset that knows it; empty if no preset with
+     * roles knows it.
+     */
     Optional<String> whyLeftOut(Workload workload) {
         return workload.pods().stream()
                 .flatMap(pod -> Stream.ofNullable(explanations.get(pod.key())))

@@ -22,6 +22,9 @@ import java.util.stream.Stream;
  * the usual settings, such as Loki's 3 copies. A command runs with the user's permissions, and may
  * see the real ones. If it trusted the stored policy, protecting a namespace could turn the
  * command's no into a yes. This class corrects the generated policies in the command's view.
+ *
+ * <p>A policy that the service generates and stores is called <em>kept</em>. Its {@link
+ * GeneratedState} lists the resources that the service could not read.
  */
 public final class UnreadSettings {
     private UnreadSettings() {}
@@ -53,7 +56,7 @@ public final class UnreadSettings {
     /**
      * Returns the corrected policies of one namespace. They are generated with and without the
      * {@code unread} resources, and only a difference between the two counts: a dump may lack other
-     * resources that the leader has read.
+     * resources that the service has read.
      */
     private static List<DataPlacementPolicy> inNamespace(
             ClusterView view,
@@ -69,12 +72,13 @@ public final class UnreadSettings {
         if (different.isEmpty()) {
             return List.of();
         }
-        PresetResources leaders =
+        PresetResources readableByService =
                 (kind, in) ->
                         unread.contains(kind.resource())
                                 ? Optional.empty()
                                 : resources.in(kind, in);
-        Map<String, DataPlacementPolicy> without = generated(view, namespace, presets, leaders);
+        Map<String, DataPlacementPolicy> without =
+                generated(view, namespace, presets, readableByService);
         return different.stream()
                 .filter(stored -> !roles(with, stored).equals(roles(without, stored)))
                 .map(stored -> corrected(stored, with.getOrDefault(stored.name(), stored)))
@@ -86,6 +90,10 @@ public final class UnreadSettings {
         return generated.getOrDefault(stored.name(), stored).spec().roles();
     }
 
+    /**
+     * Returns the policies that the service would store in the end, by name. That includes the
+     * changes that it delays until the namespace has been stable for a while.
+     */
     private static Map<String, DataPlacementPolicy> generated(
             ClusterView view, String namespace, List<Preset> presets, PresetResources resources) {
         Map<String, DataPlacementPolicy> byName = new HashMap<>();
@@ -97,6 +105,7 @@ public final class UnreadSettings {
         return byName;
     }
 
+    /** Gives a stored policy the roles made from the real settings, and a note that says so. */
     private static DataPlacementPolicy corrected(
             DataPlacementPolicy stored, DataPlacementPolicy read) {
         GeneratedState was = stored.kept().orElseThrow();
@@ -104,12 +113,13 @@ public final class UnreadSettings {
         String differs =
                 "This answer uses settings in %s, which Holdfast may not list, so its status and its guard may differ."
                         .formatted(String.join(" and ", was.unread()));
+        // Answers show the note only for the roles that rest on an assumption, so all are listed.
+        List<String> rolesWithNote = read.spec().roles().stream().map(Role::name).toList();
         GeneratedState notes =
                 new GeneratedState(
                         was.database(),
                         PresetBasis.joined(Stream.of(now.assumed(), differs)),
-                        // The sentence is shown with what is assumed.
-                        read.spec().roles().stream().map(Role::name).toList(),
+                        rolesWithNote,
                         was.guess(),
                         was.owners(),
                         was.unread());

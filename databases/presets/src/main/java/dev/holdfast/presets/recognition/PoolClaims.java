@@ -33,9 +33,9 @@ public final class PoolClaims {
     private PoolClaims() {}
 
     /**
-     * Returns the names of the leftover claims, sorted; empty for a database that is stopped, or
-     * whose size is not known. A claim is left over if it is beyond the size of its pool, or if its
-     * pool is gone.
+     * Returns the names of the leftover claims, sorted; no list at all for a database that is
+     * stopped, or whose size is not known. A claim is left over if it is beyond the size of its
+     * pool, or if its pool is gone.
      */
     public static Optional<List<String>> left(
             ClusterView view,
@@ -56,38 +56,20 @@ public final class PoolClaims {
         boolean wantsPods = false;
         List<ClaimState> left = new ArrayList<>();
         // Each pool takes its pods and claims out of the lists, so those of no known pool remain.
-        for (Pool entry : database.preset().pools()) {
-            Optional<Map<String, Map<?, ?>>> objects =
-                    resources.in(entry.resource().type(), namespace);
-            for (Map.Entry<String, Map<?, ?>> object : objects.orElse(Map.of()).entrySet()) {
-                for (Pool.Sized pool : entry.of(object.getKey(), object.getValue())) {
-                    List<PodState> poolPods =
-                            pods.stream().filter(pod -> pool.has(pod.labels())).toList();
-                    // A pool is this database's if it has one of its pods, or would make pods with
-                    // its labels.
-                    if (!poolPods.isEmpty()
-                            || (!pool.labels().isEmpty() && selector.matches(pool.allLabels()))) {
-                        wantsPods |= pool.replicas() > 0;
-                        left.addAll(
-                                beyond(
-                                        idle.stream()
-                                                .filter(claim -> pool.has(claim.labels()))
-                                                .toList(),
-                                        poolPods,
-                                        pool.replicas()));
-                        // A claim that does not name its pool may be of this one.
-                        idle.removeIf(claim ->
-                                pool.has(claim.labels())
-                                        || (pool.replicas() > poolPods.size()
-                                                && !claim.labels()
-                                                        .keySet()
-                                                        .containsAll(pool.selector().keySet())));
-                        pods.removeAll(poolPods);
-                    }
-                }
+        for (Pool.Sized pool : poolsInNamespace(resources, database)) {
+            List<PodState> poolPods = pods.stream().filter(pod -> pool.has(pod.labels())).toList();
+            if (poolPods.isEmpty() && !wouldMakePodsOf(pool, selector)) {
+                // The pool is another database's.
+                continue;
             }
+            wantsPods |= pool.replicas() > 0;
+            List<ClaimState> poolClaims =
+                    idle.stream().filter(claim -> pool.has(claim.labels())).toList();
+            left.addAll(beyond(poolClaims, poolPods, pool.replicas()));
+            boolean lacksPods = pool.replicas() > poolPods.size();
+            idle.removeIf(claim -> pool.has(claim.labels()) || (lacksPods && mayBeOf(pool, claim)));
+            pods.removeAll(poolPods);
         }
-
         if (pods.isEmpty()) {
             // Every member is of a known pool, so these are of pools that are gone.
             left.addAll(idle);
@@ -97,26 +79,52 @@ public final class PoolClaims {
                 : Optional.empty();
     }
 
+    /** Returns all pools of the database's operator in its namespace. */
+    private static List<Pool.Sized> poolsInNamespace(
+            PresetResources resources, RecognisedDatabase database) {
+        List<Pool.Sized> pools = new ArrayList<>();
+        for (Pool kind : database.preset().pools()) {
+            resources
+                    .in(kind.resource().type(), database.namespace())
+                    .orElse(Map.of())
+                    .forEach((name, object) -> pools.addAll(kind.of(name, object)));
+        }
+        return pools;
+    }
+
     /**
-     * Returns the unused claims whose numbers are above those of all wanted members. Operators
-     * remove the members with the highest numbers, and may refuse to for a long time. One member
-     * may have several claims.
+     * Whether the preset knows the labels of a pool's future pods, and they are this database's.
+     */
+    private static boolean wouldMakePodsOf(Pool.Sized pool, LabelSelector database) {
+        return !pool.labels().isEmpty() && database.matches(pool.allLabels());
+    }
+
+    /** Whether a claim lacks a label that tells pools apart, so that it may be this pool's. */
+    private static boolean mayBeOf(Pool.Sized pool, ClaimState claim) {
+        return !claim.labels().keySet().containsAll(pool.selector().keySet());
+    }
+
+    /**
+     * Returns the unused claims whose numbers are above those of all wanted members, since
+     * operators remove the members with the highest numbers. With 3 replicas, the pods 0 and 1, and
+     * the unused claims 2 to 4, claim 2 is a missing member's, and 3 and 4 are left over.
      */
     private static List<ClaimState> beyond(
             List<ClaimState> claims, List<PodState> pods, long replicas) {
-        long highest =
-                LongStream.concat(
-                                pods.stream().mapToLong(pod -> number(pod.name())),
-                                claims.stream()
-                                        .mapToLong(claim -> number(claim.name()))
-                                        .distinct()
-                                        .sorted()
-                                        .limit(Math.max(0, replicas - pods.size())))
-                        .max()
-                        .orElse(-1);
-        return pods.size() > replicas
-                ? List.of()
-                : claims.stream().filter(claim -> number(claim.name()) > highest).toList();
+        if (pods.size() > replicas) {
+            // The operator has not finished the scale-down, and may refuse to for a long time.
+            return List.of();
+        }
+        LongStream present = pods.stream().mapToLong(pod -> number(pod.name()));
+        // One member may have several claims.
+        LongStream missing =
+                claims.stream()
+                        .mapToLong(claim -> number(claim.name()))
+                        .distinct()
+                        .sorted()
+                        .limit(replicas - pods.size());
+        long highest = LongStream.concat(present, missing).max().orElse(-1);
+        return claims.stream().filter(claim -> number(claim.name()) > highest).toList();
     }
 
     /** The number at the end of a name, or -1. */
