@@ -6,9 +6,12 @@ import static dev.holdfast.presets.testkit.PresetExamples.results;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.Role;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.format.InvalidPresetException;
 import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.testkit.SmallCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,6 +89,38 @@ final class OwnPresetTest {
 
         assertThat(databases.known().values().iterator().next().document().toString())
                 .contains("(?<members>db)-.*");
+    }
+
+    @Test
+    void theQuorumOfALargerShardIsKnownWhereASettingMakesTheShards(@TempDir Path folder)
+            throws IOException {
+        Path file =
+                Files.writeString(
+                        folder.resolve("own.yaml"),
+                        """
+                        name: own
+                        database: Our own
+                        each: [app]
+                        resource: {group: acme.example, kind: Own, plural: owns, name: <app>}
+                        roles:
+                        - role: {replication: {factor: <members>}, quorum: {read: One, write: <members>}}
+                          read:
+                          - assumed: It has shards.
+                            from: [{path: spec.unsharded, says: no shards}]
+                            otherwise: {replication: {by: Labels, labels: [shard]}}
+                        """);
+        SmallCluster cluster = nodes();
+        for (int i = 0; i < 12; i++) {
+            cluster.pod("db-" + i, "a1", Map.of("app", "db", "shard", "s" + i / 3));
+        }
+
+        Databases databases =
+                Databases.of(cluster.view(), Presets.with(List.of(file)), PresetResources.NONE);
+
+        DataPlacementPolicy policy = databases.view().policy("db/own-db").orElseThrow().policy();
+        Role role = policy.spec().roles().getFirst();
+        assertThat(role.replication().factor()).isEqualTo(3);
+        assertThat(policy.rules().quorums().get(role.name())).containsOnlyKeys(1, 2, 3, 4, 5, 6, 7);
     }
 
     @Test

@@ -159,21 +159,23 @@ final class PresetPolicy {
     }
 
     private void add(Template template, Count firstCount) {
-        int firstSize = sizeOf(template.role, firstCount);
-        RoleReader.Read filled = template.fill(firstCount.pods(), firstSize);
+        RoleReader.Read filled =
+                template.fill(firstCount.pods(), sizeOf(template.role, firstCount));
         // The settings may change the count. If they divide six pods into two shards, for example,
         // the role must be filled in again for three members.
         Count count = members.count(filled.role());
+        int size = sizeOf(template.role, count);
         if (!count.equals(firstCount)) {
-            filled = template.fill(count.pods(), sizeOf(template.role, count));
+            filled = template.fill(count.pods(), size);
         }
         String name = addUnlessRepeated(filled, count.pods());
 
-        IntFunction<Map<String, Object>> atSize = size -> template.read(count.pods(), size).role();
-        OtherSizes.quorums(filled.role(), firstSize, atSize)
+        IntFunction<Map<String, Object>> atSize =
+                other -> template.read(count.pods(), other).role();
+        OtherSizes.quorums(filled.role(), size, atSize)
                 .ifPresent(byFactor -> quorumsAtOtherSizes.put(name, byFactor));
         // A role that still has one copy with two more members gains nothing from a scale-up.
-        if (hasOneCopy(filled.role()) && hasOneCopy(atSize.apply(firstSize + 2))) {
+        if (hasOneCopy(filled.role()) && hasOneCopy(atSize.apply(size + 2))) {
             unreplicatedRoles.add(name);
             unreplicatedPods.addAll(count.pods());
         }
