@@ -54,6 +54,11 @@ final class Scenarios {
                 Scenario.of(
                         "a database preempts for its anti-affinity",
                         trial -> {
+                            // kube-scheduler respects a nominated pod's anti-affinity only if a
+                            // bound pod has one too (PreFilter of InterPodAffinity). Otherwise the
+                            // victim's replacement takes the node back, and without Holdfast the
+                            // database may preempt many times and then stay Pending.
+                            trial.start(pod("other").in("b").apartFrom("web"));
                             trial.start(deployment("web", 1).in("a"));
                             trial.start(database("db", 1).in("a").apartFrom("web").priority(5));
                         },
