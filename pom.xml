@@ -500,7 +500,7 @@
           </environmentVariables>
           <forkCount>${it.forks}</forkCount>
           <excludedGroups>${it.excluded.tags}</excludedGroups>
-          <!-- The same on every machine, and the longest classes do not come last. -->
+          <!-- The same on every machine. -->
           <runOrder>alphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
           <includes>
