@@ -33,7 +33,14 @@ record DependencyFinder(
         RecognisedDatabase database,
         Collection<String> own,
         Preset.Need need) {
-    /** What a list of addresses has besides the names of hosts. */
+    /**
+     * The parts of an address that may look like a host's name: a scheme, a login, and a path, such
+     * as ZooKeeper's chroot in {@code zk:2181/zookeeper}.
+     */
+    private static final Pattern NO_HOST =
+            Pattern.compile("(?<![-.\\w])[-.\\w]++(://|(:[^@/,\\s]{0,255}+)?@)|/[-./\\w]*+");
+
+    /** What separates the names of hosts in a list of addresses. */
     private static final Pattern BETWEEN = Pattern.compile("[^-.a-zA-Z0-9]+");
 
     private static final Pattern ORDINAL = Pattern.compile("-[0-9]{1,9}$");
@@ -80,12 +87,12 @@ record DependencyFinder(
 
     private List<DatabaseNeed> needs(List<OfferedDatabases.Database> found, boolean sure) {
         return found.stream()
-                .map(one -> new DatabaseNeed(need.what(), one.key(), Set.of(), sure))
+                .map(one -> new DatabaseNeed(need.what(), one.key(), /* roles= */ Set.of(), sure))
                 .toList();
     }
 
     private List<Host> hosts(Object addresses) {
-        return BETWEEN.splitAsStream(addresses.toString())
+        return BETWEEN.splitAsStream(NO_HOST.matcher(addresses.toString()).replaceAll(" "))
                 .distinct()
                 .limit(MOST_HOSTS)
                 .flatMap(this::meanings)

@@ -217,7 +217,13 @@ final class DiscoveryTest {
         "e.e:2379, e/etcd-e, true",
         "e-0.e-headless.e.svc, e/etcd-e, true",
         "other.e.svc, e/etcd-e, false",
-        "e.corp.example, db/etcd-e, false"
+        "e.corp.example, db/etcd-e, false",
+        "e.e:2379/e, e/etcd-e, true",
+        "'other:2379/path,e:2379/path', db/etcd-e, true",
+        "e.corp.example/path/e, db/etcd-e, false",
+        "e://e.corp.example, db/etcd-e, false",
+        "http://e:e@e.corp.example, db/etcd-e, false",
+        "http://user:secret@e:2379, db/etcd-e, true"
     })
     void anAddressIsReadAsTheClustersDnsReadsIt(String address, String policy, boolean sure)
             throws IOException {
