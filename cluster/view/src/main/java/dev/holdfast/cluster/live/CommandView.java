@@ -49,9 +49,17 @@ public final class CommandView implements AutoCloseable {
     private final KubernetesClient client;
     private final Dump.Options options;
     private final LiveView live;
+
+    /** The one thread that changes {@link #live}. All input for the view goes through it. */
     private final ViewUpdater updater;
-    private final OperatorObjects objects;
+
+    /** Fills the view with each of its resources, by a watch or by lists. */
     private final Map<ApiResource, CommandSource> sources = new ConcurrentHashMap<>();
+
+    /** Watches the resources that the view lacks: operators' own, and PodDisruptionBudgets. */
+    private final OperatorObjects objects;
+
+    /** The last list of each such resource that is not watched, by resource and namespace. */
     private final Map<List<Object>, Listed> lists = new HashMap<>();
 
     /** What the servers of storage systems said last time. */
@@ -85,10 +93,17 @@ public final class CommandView implements AutoCloseable {
         this.live = LiveView.start(client, watched, FactMaker.keepingSettingsOf(known), listener);
         this.updater = live.updater();
         this.objects = new OperatorObjects(client, watched, starts::get, _ -> {});
-        // A command's LiveView runs no discovery, so report one as done. CommandSource checks
-        // whether each resource is served.
+        skipApiDiscovery();
+    }
+
+    /**
+     * The service asks the API server which optional resources it has, and its view waits for the
+     * answer. A command just tries to list them: DataReports always, and a storage system's
+     * resources once {@link #refresh} has seen that it is installed.
+     */
+    private void skipApiDiscovery() {
         updater.tell(new ViewEvent.Served(Kinds.REPORT));
-        updater.tell(new ViewEvent.Looked(Map.of()));
+        updater.tell(new ViewEvent.Looked(/* unknown= */ Map.of()));
     }
 
     /** The newest view, which may be behind. It has no facts of presets. */
@@ -198,12 +213,14 @@ public final class CommandView implements AutoCloseable {
     }
 
     /**
-     * Returns the storage systems' objects that describe the copies of some volumes. If any came
-     * from a REST server, the next {@link #refresh} asks the servers again.
+     * Returns the Kubernetes objects that describe the copies of some volumes, for {@code confirm}.
+     * What came from a storage system's REST server cannot be confirmed so. It is left out, and the
+     * next {@link #refresh} asks the servers again.
      */
     public Set<ObjectId> objectsOfCopies(Collection<String> volumes) {
         Set<ObjectId> all = updater.call(assembly -> assembly.objectsOfCopies(volumes));
-        if (all.removeAll(answered.objects())) {
+        boolean someFromRest = all.removeAll(answered.objects());
+        if (someFromRest) {
             askedAt = Instant.MIN;
         }
         return all;
@@ -287,8 +304,8 @@ public final class CommandView implements AutoCloseable {
     }
 
     /**
-     * Returns the objects that cannot be read, like {@link Dump#errors}. Each pod among them is
-     * read again, to find its node.
+     * Returns the objects that the view has refused as malformed, like {@link Dump#errors}. Each
+     * pod among them is read again, to find its node.
      */
     public List<DumpFinding> unreadable() {
         List<DumpFinding> errors = new ArrayList<>();

@@ -31,8 +31,8 @@ final class Metadata {
     }
 
     /**
-     * Returns the entry of {@code status.conditions} that has a type, or an absent field if there
-     * is none.
+     * Returns the entry of {@code status.conditions} that has the given type, or an absent field if
+     * there is none.
      */
     static Field condition(Field object, String type) {
         Field conditions = object.at("status").at("conditions");

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Nothing is written to the cluster. An instance is for one call of {@link #with}.
  */
 final class Discovery {
-    /** The cluster as the caller gave it, without the results of an earlier discovery. */
+    /** The cluster as the caller gave it, without the facts of an earlier discovery. */
     private final ClusterView original;
 
     /** The copy of the cluster to which each step adds its policies, labels and stand-ins. */

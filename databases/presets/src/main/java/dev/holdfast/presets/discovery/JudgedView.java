@@ -104,6 +104,10 @@ public final class JudgedView {
         return view.policiesOf(now(pod));
     }
 
+    boolean hasRole(PodState pod) {
+        return policiesOf(pod).stream().anyMatch(policy -> !policy.rolesOf(now(pod)).isEmpty());
+    }
+
     boolean lacksPolicy(PodState pod) {
         return policiesOf(pod).isEmpty();
     }

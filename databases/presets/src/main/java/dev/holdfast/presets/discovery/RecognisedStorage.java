@@ -2,12 +2,10 @@ package dev.holdfast.presets.discovery;
 
 import dev.holdfast.presets.facts.InClusterStorage;
 import dev.holdfast.presets.recognition.RecognisedDatabase;
-import dev.holdfast.view.PodState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -16,7 +14,9 @@ import java.util.Set;
  * the policies that judge it and with its roles that keep volumes, such as Ceph's pools.
  */
 final class RecognisedStorage {
+    /** The cluster, with the policies that the discovery has made so far. */
     private final JudgedView judged;
+
     private final List<InClusterStorage> systems = new ArrayList<>();
 
     /** The systems whose policies are not known yet, with their roles that keep volumes. */
@@ -27,7 +27,12 @@ final class RecognisedStorage {
         this.judged = judged;
     }
 
-    /** Records a system and a policy that judges it. Software that keeps no volumes is ignored. */
+    /**
+     * Records a system and a policy that judges it. Software that keeps no volumes is ignored.
+     *
+     * @param allRoles the policy's roles, so that a volume can need only its own pool and the roles
+     *     without volumes, such as monitors. With none, a volume needs the whole policy
+     */
     void add(
             RecognisedDatabase system,
             String policyKey,
@@ -47,20 +52,16 @@ final class RecognisedStorage {
 
     /**
      * Records each deferred system with all policies that select its pods. Call it once all
-     * policies are made. If a pod with data has no role, the system's volumes stay unknown.
+     * policies are made. A system is left out if one of its pods with data has no role, since
+     * nothing would judge that pod. Answers about its volumes then stay unknown.
      */
     void addDeferred(DataPods dataPods) {
         deferred.forEach((system, volumeRoles) -> {
-            if (system.pods().stream().filter(dataPods::keepsData).allMatch(this::hasRole)) {
+            if (system.pods().stream().filter(dataPods::keepsData).allMatch(judged::hasRole)) {
                 system.policies(judged.view())
                         .forEach(key -> add(system, key, Set.of(), volumeRoles));
             }
         });
-    }
-
-    private boolean hasRole(PodState pod) {
-        PodState now = Objects.requireNonNull(judged.view().pod(pod.namespace(), pod.name()));
-        return judged.policiesOf(pod).stream().anyMatch(policy -> !policy.rolesOf(now).isEmpty());
     }
 
     List<InClusterStorage> all() {

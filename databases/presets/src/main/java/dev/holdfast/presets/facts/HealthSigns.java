@@ -37,8 +37,14 @@ public final class HealthSigns {
     private static final Duration NOTICED = Duration.ofMinutes(10);
 
     private final ClusterView view;
+
+    /** By the name of each pod that no longer counts, the second since which it is not Ready. */
     private final Map<String, Long> out = new HashMap<>();
+
+    /** By the name of each Ready pod that counts as down, the cause. */
     private final Map<String, DatabaseFacts.Down> down = new HashMap<>();
+
+    /** The doubts by a policy's key and a role's name. */
     private final Map<String, Map<String, Uncertainty>> doubts = new HashMap<>();
 
     /**
@@ -66,16 +72,10 @@ public final class HealthSigns {
                 .noneMatch(mayHaveSigns)) {
             return before;
         }
+        // Presets recognise a database by its pods, so a StatefulSet without any gets pending ones.
         ClusterView whole = EmptyStatefulSets.filled(view.only(namespace));
-        List<PodState> pods =
-                whole.pods(namespace).stream()
-                        .filter(PolicyMembers::counts)
-                        .filter(mayHaveSigns)
-                        .sorted(Comparator.comparing(PodState::name))
-                        .toList();
-        DataAnnotations annotations = new DataAnnotations(whole, resources, pods);
-        List<PodState> possible =
-                pods.stream().filter(pod -> annotations.keepsData(pod).orElse(true)).toList();
+        List<PodState> possible = possibleMembers(whole, namespace, mayHaveSigns, resources);
+        // The signs of the namespace's other databases stay as they were.
         HealthSigns signs = new HealthSigns(whole);
         signs.down.putAll(before.signs().down());
         signs.out.putAll(before.signs().out());
@@ -93,6 +93,25 @@ public final class HealthSigns {
         return before.with(new DatabaseFacts.Signs(signs.down, doubts, signs.out));
     }
 
+    /**
+     * Returns the candidates by name, without finished pods, those of Jobs, and those that are
+     * annotated to keep no data.
+     */
+    private static List<PodState> possibleMembers(
+            ClusterView view,
+            String namespace,
+            Predicate<PodState> isCandidate,
+            PresetResources resources) {
+        List<PodState> pods =
+                view.pods(namespace).stream()
+                        .filter(PolicyMembers::counts)
+                        .filter(isCandidate)
+                        .sorted(Comparator.comparing(PodState::name))
+                        .toList();
+        DataAnnotations annotations = new DataAnnotations(view, resources, pods);
+        return pods.stream().filter(pod -> annotations.keepsData(pod).orElse(true)).toList();
+    }
+
     DatabaseFacts.Signs signs() {
         return new DatabaseFacts.Signs(down, doubts, out);
     }
@@ -104,7 +123,8 @@ public final class HealthSigns {
             if (preset.out().filter(sign -> isOut(sign, pod, podSettings)).isPresent()) {
                 out.put(pod.name(), pod.unreadySince());
             }
-            // Of several signs, one that holds despite a fresh report wins.
+            // A database may say in a DataReport that the pod is healthy, which overrules most
+            // signs. So of several signs, one that holds despite such a report is kept.
             preset.down().stream()
                     .filter(sign -> pod.ready() && sign.when().holds(podSettings))
                     .max(Comparator.comparing(Preset.Down::despiteReport))
@@ -134,7 +154,7 @@ public final class HealthSigns {
             if (doubt.members()
                     .map(members -> members.holds(settings.of(List.of(pod))))
                     .orElse(true)) {
-                // Its policy may select it by a label that it has in this view only.
+                // The discovery may have given the pod a label for its generated policy to select.
                 PodState labelled = Objects.requireNonNull(view.pod(pod.namespace(), pod.name()));
                 for (PolicyMembers policy : view.policiesOf(labelled)) {
                     for (int role : policy.rolesOf(labelled)) {

@@ -33,9 +33,9 @@ public final class PoolClaims {
     private PoolClaims() {}
 
     /**
-     * Returns the names of the leftover claims, sorted; no list at all for a database that is
-     * stopped, or whose size is not known. A claim is left over if it is beyond the size of its
-     * pool, or if its pool is gone.
+     * Returns the names of the leftover claims, sorted; no list at all where that cannot be told,
+     * because the database is stopped or its size is not known. A claim is left over if it is
+     * beyond the size of its pool, or if its pool is gone.
      */
     public static Optional<List<String>> left(
             ClusterView view,
