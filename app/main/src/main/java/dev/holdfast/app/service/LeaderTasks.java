@@ -30,6 +30,7 @@ import dev.holdfast.controller.placeholder.Placeholders;
 import dev.holdfast.controller.room.UnboundWatch;
 import dev.holdfast.controller.routing.Routing;
 import dev.holdfast.controller.status.PolicyStatuses;
+import dev.holdfast.controller.webhook.PolicyCoverage;
 import dev.holdfast.controller.webhook.WebhookConfigurations;
 import dev.holdfast.controller.webhook.WebhookProbe;
 import dev.holdfast.presets.Presets;
@@ -112,7 +113,7 @@ record LeaderTasks(
                 PolicyStatuses.of(
                         client,
                         cluster::refused,
-                        hooks.configurations().map(this::coverage),
+                        coverage().map(this::confirmed),
                         checks::schedulers,
                         policyEvents(),
                         mayWrite);
@@ -120,9 +121,13 @@ record LeaderTasks(
         return statuses;
     }
 
-    private Function<String, WebhookCoverage.State> coverage(WebhookConfigurations written) {
+    private Optional<PolicyCoverage> coverage() {
+        return hooks.configurations().map(WebhookConfigurations::coverage);
+    }
+
+    private Function<String, WebhookCoverage.State> confirmed(PolicyCoverage written) {
         WebhookProbe probe = checks.webhooks().orElseThrow();
-        return policy -> probe.confirm(written.coverage(policy)).with(written.refusal(policy));
+        return policy -> probe.confirm(written.of(policy)).with(written.refusal(policy));
     }
 
     /** Returns the writer of the statuses, followed by the gauges that show its results. */
@@ -167,10 +172,7 @@ record LeaderTasks(
         tasks.add(
                 MemberReconciler.of(
                         client,
-                        policy ->
-                                hooks.configurations()
-                                        .filter(written -> written.covers(policy))
-                                        .isPresent(),
+                        policy -> coverage().filter(written -> written.covers(policy)).isPresent(),
                         mayWrite));
         hooks.configurations().ifPresent(_ -> tasks.add(MissingMembers.of(client, mayWrite)));
         tasks.add(new LabelEvents(client, cluster::refused, InstanceName.NAME, Clock.systemUTC()));
@@ -209,10 +211,7 @@ record LeaderTasks(
                 FirstPods.of(
                         client,
                         mayWrite,
-                        policy ->
-                                hooks.configurations()
-                                        .filter(written -> written.guards(policy))
-                                        .isPresent(),
+                        policy -> coverage().filter(written -> written.guards(policy)).isPresent(),
                         generated::leavesOut);
         ControllerMetrics.register(firstPods, registry);
         return List.of(firstPods);

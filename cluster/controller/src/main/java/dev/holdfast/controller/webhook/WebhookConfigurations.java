@@ -2,8 +2,6 @@ package dev.holdfast.controller.webhook;
 
 import dev.holdfast.cluster.live.ChangeWatch;
 import dev.holdfast.controller.LeaderTask;
-import dev.holdfast.controller.WebhookCoverage;
-import dev.holdfast.controller.WebhookRefusal;
 import dev.holdfast.kube.ApiErrors;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.view.ClusterView;
@@ -18,7 +16,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,9 +35,6 @@ public final class WebhookConfigurations implements LeaderTask {
      */
     static final Duration RESYNC_INTERVAL = Duration.ofMinutes(1);
 
-    /** How long the API server may take to begin calling a new entry. */
-    static final Duration PROPAGATION_DELAY = Duration.ofSeconds(1);
-
     /** The pause after a request that failed. */
     static final Duration RETRY_DELAY = Duration.ofSeconds(2);
 
@@ -52,12 +46,6 @@ public final class WebhookConfigurations implements LeaderTask {
 
     private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
 
-    /**
-     * A new leader that cannot read the configurations waits this long before it reports entries as
-     * missing.
-     */
-    static final Duration FIRST_READ_GRACE = Duration.ofSeconds(15);
-
     private static final Logger LOG = LoggerFactory.getLogger(WebhookConfigurations.class);
 
     private final ConfigurationObjects objects;
@@ -66,25 +54,11 @@ public final class WebhookConfigurations implements LeaderTask {
     private final WebhookSettings settings;
     private final Supplier<Optional<WebhookAccess>> access;
     private final LongSupplier nanos;
+    private final PolicyCoverage coverage;
     private volatile Optional<String> readBack = Optional.empty();
-    private volatile Set<String> covered = Set.of();
-
-    /** By the key of an enforced policy: since when its {@link PlacementEntries} are stored. */
-    private volatile Map<String, Long> guardedSince = Map.of();
-
-    /**
-     * False until this leader has read the configurations, or has given up; {@link #covered} means
-     * nothing before.
-     */
-    private volatile boolean decided;
-
-    private long lastStandbyAt;
 
     /** What the entries were made from; empty when they must be looked at again. */
     private Optional<WebhookAccess> last = Optional.empty();
-
-    /** Policies whose entries were in place at {@link #readAt}. */
-    private Set<String> written = Set.of();
 
     private @Nullable CachedEntries cached;
     private String user = "";
@@ -115,7 +89,7 @@ public final class WebhookConfigurations implements LeaderTask {
         this.access = access;
         this.nanos = nanos;
         this.notBefore = nanos.getAsLong();
-        this.lastStandbyAt = notBefore;
+        this.coverage = new PolicyCoverage(objects, settings, nanos);
     }
 
     /**
@@ -148,51 +122,9 @@ public final class WebhookConfigurations implements LeaderTask {
         return readBack;
     }
 
-    /**
-     * Whether the API server asks Holdfast about new pods of a policy, by its key. False while this
-     * instance does not lead.
-     */
-    public boolean covers(String policy) {
-        return covered.contains(policy);
-    }
-
-    /** As {@link #covers}, with the reason where the API server does not ask. */
-    public WebhookCoverage coverage(String policy) {
-        if (!settings.prepares(policy.substring(0, policy.indexOf('/')))) {
-            return WebhookCoverage.EXCLUDED;
-        }
-        // In this order: the leader's thread writes them in the other.
-        WebhookCoverage otherwise = decided ? WebhookCoverage.MISSING : WebhookCoverage.UNDECIDED;
-        return covers(policy) ? WebhookCoverage.COVERED : otherwise;
-    }
-
-    /** Returns which entries for a policy, by its key, the API server has refused or narrowed. */
-    public Optional<WebhookRefusal> refusal(String policy) {
-        // Only an enforced policy needs the entry for volumes.
-        return objects.refusal(policy.substring(0, policy.indexOf('/')))
-                .filter(it -> !it.isBearable() || guardedSince.containsKey(policy));
-    }
-
-    /**
-     * Whether the API server asks Holdfast before the members of an enforced policy get their
-     * places, by its key. False while this instance does not lead.
-     */
-    public boolean guards(String policy) {
-        @Nullable Long since = guardedSince.get(policy);
-        return since != null
-                && nanos.getAsLong() - since >= PROPAGATION_DELAY.toNanos()
-                && refusal(policy).map(WebhookRefusal::isBearable).orElse(true);
-    }
-
-    /** Each policy keeps its own time, so a stream of new policies delays none of the earlier. */
-    private void noteGuarded(List<DataPlacementPolicy> policies) {
-        long now = nanos.getAsLong();
-        guardedSince =
-                CoveredPolicies.of(policies, settings).enforced().stream()
-                        .map(DataPlacementPolicy::key)
-                        .collect(
-                                Collectors.toUnmodifiableMap(
-                                        key -> key, key -> guardedSince.getOrDefault(key, now)));
+    /** Which policies the stored entries cover. */
+    public PolicyCoverage coverage() {
+        return coverage;
     }
 
     /** What could not be written, as it was logged; empty when everything was. */
@@ -208,10 +140,10 @@ public final class WebhookConfigurations implements LeaderTask {
                 readable(change.before(), namespace).equals(readable(change.now(), namespace)));
         if (!namespaces.isEmpty()) {
             last = Optional.empty();
-            Set<String> kept = new HashSet<>(covered);
-            namespaces.forEach(namespace -> kept.removeAll(withChangedSelector(change, namespace)));
-            covered = Set.copyOf(kept);
-            written = covered;
+            Set<String> outdated = new HashSet<>();
+            namespaces.forEach(
+                    namespace -> outdated.addAll(withChangedSelector(change, namespace)));
+            coverage.remove(outdated);
         }
     }
 
@@ -237,12 +169,8 @@ public final class WebhookConfigurations implements LeaderTask {
     public void standBy(ClusterView view) {
         validating.forget();
         watch.ifPresent(ChangeWatch::stop);
-        decided = false;
-        lastStandbyAt = nanos.getAsLong();
+        coverage.forget();
         last = Optional.empty();
-        written = Set.of();
-        covered = Set.of();
-        guardedSince = Map.of();
         readBack = Optional.empty();
     }
 
@@ -250,13 +178,7 @@ public final class WebhookConfigurations implements LeaderTask {
     public void lead(ClusterView view) {
         Optional<WebhookAccess> now = access.get();
         long since = nanos.getAsLong() - readAt;
-        if (since >= PROPAGATION_DELAY.toNanos()) {
-            covered = written;
-        }
-        if (!decided) {
-            boolean looked = last.isPresent() && since >= PROPAGATION_DELAY.toNanos();
-            decided = looked || nanos.getAsLong() - lastStandbyAt >= FIRST_READ_GRACE.toNanos();
-        }
+        coverage.advance(since, /* reconciled= */ last.isPresent());
         boolean known =
                 last.isPresent()
                         && last.equals(now)
@@ -271,7 +193,7 @@ public final class WebhookConfigurations implements LeaderTask {
         readAt = nanos.getAsLong();
         quietAt = readAt;
         notBefore = readAt + Math.min(PAUSE_FACTOR * (readAt - begun), MAX_PAUSE.toNanos());
-        written = Set.copyOf(reconcile.policies);
+        coverage.noteWritten(reconcile.policies);
         readBack =
                 reconcile.bundles.size() == 1
                         ? reconcile.bundles.stream().findFirst()
@@ -359,7 +281,7 @@ public final class WebhookConfigurations implements LeaderTask {
                         () -> objects.reconcileMutating(name, part.entries()))) {
                     policies.addAll(part.policies());
                     if (i == 0) {
-                        noteGuarded(wanted);
+                        coverage.noteGuarded(wanted);
                     }
                 }
             }

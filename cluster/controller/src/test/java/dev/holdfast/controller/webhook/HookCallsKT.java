@@ -221,8 +221,8 @@ final class HookCallsKT extends RunningLeader {
         cluster.kubectl("rollout", "status", "-n", namespace, "statefulset/db").orThrow();
         cluster.await(
                 () ->
-                        configurations.covers(namespace + "/other")
-                                && configurations.covers(namespace + "/db"),
+                        configurations.coverage().covers(namespace + "/other")
+                                && configurations.coverage().covers(namespace + "/db"),
                 "entries for both");
         String pods = "/api/v1/namespaces/" + namespace + "/pods";
         var pod = cluster.client().pods().inNamespace(namespace).withName("db-0");

@@ -93,7 +93,8 @@ public abstract class RunningLeader {
                         List.of(
                                 configurations,
                                 statuses,
-                                MemberReconciler.of(client, configurations::covers, () -> true)));
+                                MemberReconciler.of(
+                                        client, configurations.coverage()::covers, () -> true)));
         view.set(LiveView.start(client, LiveOptions.defaults(), work));
     }
 

@@ -178,17 +178,17 @@ final class WebhookConfigurationsIT {
         refused.add("zz-holdfast-pods");
         lead(view);
         seconds.addAndGet(WebhookConfigurations.RETRY_DELAY.toSeconds());
-        assertThat(configurations.guards("ns/p")).isFalse();
+        assertThat(configurations.coverage().guards("ns/p")).isFalse();
 
         refused.clear();
         configurations.lead(view);
-        assertThat(configurations.guards("ns/p")).isFalse();
-        seconds.addAndGet(WebhookConfigurations.PROPAGATION_DELAY.toSeconds());
-        assertThat(configurations.guards("ns/p")).isTrue();
-        assertThat(configurations.guards("ns/warns")).isFalse();
+        assertThat(configurations.coverage().guards("ns/p")).isFalse();
+        seconds.addAndGet(PolicyCoverage.PROPAGATION_DELAY.toSeconds());
+        assertThat(configurations.coverage().guards("ns/p")).isTrue();
+        assertThat(configurations.coverage().guards("ns/warns")).isFalse();
 
         configurations.standBy(view);
-        assertThat(configurations.guards("ns/p")).isFalse();
+        assertThat(configurations.coverage().guards("ns/p")).isFalse();
     }
 
     @Test
@@ -197,7 +197,7 @@ final class WebhookConfigurationsIT {
         refused.add("zz-holdfast-policies");
         lead(view);
 
-        assertThat(configurations.covers("db/db")).isTrue();
+        assertThat(configurations.coverage().covers("db/db")).isTrue();
         assertThat(configurations.readBack()).isEmpty();
         assertThat(String.valueOf(stored.get("zz-holdfast-pods"))).contains(SECRET);
         assertThat(configurations.problem())
@@ -213,29 +213,30 @@ final class WebhookConfigurationsIT {
         configurations.standBy(view);
         stored.put("zz-holdfast-pods", List.of());
         lead(view);
-        assertThat(configurations.covers("db/db")).isFalse();
+        assertThat(configurations.coverage().covers("db/db")).isFalse();
     }
 
     @Test
     void aNewLeaderSaysThatAnEntryIsMissingOnlyAfterItHasLookedOrTriedForLong() {
         ClusterView view = Scene.empty("Enforce", "Off");
         configurations.lead(view);
-        assertThat(configurations.coverage("db/db")).isEqualTo(WebhookCoverage.UNDECIDED);
+        assertThat(configurations.coverage().of("db/db")).isEqualTo(WebhookCoverage.UNDECIDED);
 
         lead(view);
-        assertThat(configurations.coverage("db/db")).isEqualTo(WebhookCoverage.COVERED);
-        assertThat(configurations.coverage("db/other")).isEqualTo(WebhookCoverage.MISSING);
-        assertThat(configurations.coverage("kube-system/db")).isEqualTo(WebhookCoverage.EXCLUDED);
+        assertThat(configurations.coverage().of("db/db")).isEqualTo(WebhookCoverage.COVERED);
+        assertThat(configurations.coverage().of("db/other")).isEqualTo(WebhookCoverage.MISSING);
+        assertThat(configurations.coverage().of("kube-system/db"))
+                .isEqualTo(WebhookCoverage.EXCLUDED);
 
         configurations.standBy(view);
         refused.add("zz-holdfast-pods");
         stored.put("zz-holdfast-pods", List.of());
         lead(view);
-        assertThat(configurations.coverage("db/db")).isEqualTo(WebhookCoverage.UNDECIDED);
+        assertThat(configurations.coverage().of("db/db")).isEqualTo(WebhookCoverage.UNDECIDED);
 
-        seconds.addAndGet(WebhookConfigurations.FIRST_READ_GRACE.toSeconds());
+        seconds.addAndGet(PolicyCoverage.FIRST_READ_GRACE.toSeconds());
         lead(view);
-        assertThat(configurations.coverage("db/db")).isEqualTo(WebhookCoverage.MISSING);
+        assertThat(configurations.coverage().of("db/db")).isEqualTo(WebhookCoverage.MISSING);
     }
 
     @Test
@@ -259,7 +260,7 @@ final class WebhookConfigurationsIT {
         lead(pending);
         assertThat(String.valueOf(stored.get("zz-holdfast-pods")))
                 .contains("pg.new.pods.holdfast.dev");
-        assertThat(configurations.covers("new/pg")).isTrue();
+        assertThat(configurations.coverage().covers("new/pg")).isTrue();
 
         DataPlacementPolicy other =
                 WebhooksTest.policy("new", "pg", "selector: {matchLabels: {app: pg}}");
@@ -268,8 +269,8 @@ final class WebhookConfigurationsIT {
                         new Change.PolicyPending(
                                 new PendingPolicy("new", "pg", Optional.of(other))));
         configurations.changed(new Changed(pending, selecting, Set.of(), Set.of("new"), Set.of()));
-        assertThat(configurations.covers("new/pg")).isFalse();
+        assertThat(configurations.coverage().covers("new/pg")).isFalse();
         lead(selecting);
-        assertThat(configurations.covers("new/pg")).isTrue();
+        assertThat(configurations.coverage().covers("new/pg")).isTrue();
     }
 }
