@@ -3,27 +3,20 @@ package dev.holdfast.cluster;
 import dev.holdfast.cluster.document.Field;
 import dev.holdfast.cluster.document.MalformedObjectException;
 import dev.holdfast.cluster.document.ObjectSink;
-import dev.holdfast.cluster.object.ListedFactReader;
 import dev.holdfast.cluster.object.ObjectId;
-import dev.holdfast.cluster.object.ObjectReader;
-import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.object.Renderings;
 import dev.holdfast.cluster.object.UnplannedPods;
 import dev.holdfast.cluster.object.WorkloadManifest;
 import dev.holdfast.cluster.operator.Operators;
-import dev.holdfast.cluster.storage.StorageReader;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.ManifestObject;
 import dev.holdfast.view.ManifestObject.Use;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Rollout;
-import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.UnrenderedKind;
-import dev.holdfast.view.VolumeState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -34,7 +27,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A user asks what would happen if some manifests were applied, as with {@code holdfast plan -f}.
@@ -67,18 +59,13 @@ public final class AppliedObjects implements ObjectSink {
 
     private static final int MOST_ERRORS = 10;
 
-    private final ObjectReader reader =
-            new ObjectReader(new StorageReader(List.of()), /* software= */ true);
     private final String namespace;
-    private final List<Change> changes = new ArrayList<>();
+    private final AppliedChanges changes = new AppliedChanges();
     private final List<Map<String, Object>> objects = new ArrayList<>();
     private final Map<ObjectId, Map<?, ?>> resources = new TreeMap<>();
     private final Map<ObjectId, Database> databases = new TreeMap<>();
     private final Map<ObjectId, WorkloadManifest> workloads = new LinkedHashMap<>();
     private final Map<ObjectId, ManifestObject> accounts = new LinkedHashMap<>();
-    private final Map<String, List<Change>> volumes = new TreeMap<>();
-    private final Map<String, String> handles = new TreeMap<>();
-    private final Map<String, ListedFact.SetUpdate> updates = new TreeMap<>();
     private final Set<String> otherKinds = new TreeSet<>();
     private Optional<UnrenderedKind> unrendered = Optional.empty();
     private final Renderings renderings = new Renderings();
@@ -189,37 +176,9 @@ public final class AppliedObjects implements ObjectSink {
             objects.add(object);
             return Optional.of(Use.planned);
         }
-        Optional<ObservedObject> fact = reader.read(object);
-        List<Change> own = new ArrayList<>(fact.flatMap(AppliedObjects::change).stream().toList());
-        if (own.isEmpty()) {
-            // A throwaway ViewAssembly translates these kinds into changes, and adds them to own.
-            fact.filter(it ->
-                            it instanceof ObservedObject.OfVolume
-                                    || it instanceof ObservedObject.OfCsiDriver
-                                    || it instanceof ObservedObject.OfNamespace)
-                    .ifPresent(it -> new ViewAssembly(List.of(), own::add).put(id, it));
-            // Add what only commands read of the object. A PersistentVolume counts as unclaimed.
-            (id.type().equals("PersistentVolume")
-                            ? Optional.of(ListedFactReader.free(Field.root(object)))
-                            : ListedFactReader.read(id, object))
-                    .ifPresent(it -> own.add(new Change.ListedPut(List.of(it))));
-        }
-        if (own.isEmpty()) {
-            return Optional.empty();
-        }
-        if (own.getFirst() instanceof Change.StatefulSetPut(StatefulSetState set)) {
-            updates.put(set.key(), ListedFactReader.update(id, object));
-        }
-        if (id.type().equals("PersistentVolume")) {
-            volumes.put(id.name(), own);
-            handles.put(
-                    id.name(), Field.root(object).at("spec").at("csi").at("volumeHandle").text());
-        } else {
-            changes.addAll(own);
-        }
-        objects.add(object);
-        return Optional.of(
-                own.getFirst() instanceof Change.StatefulSetPut ? Use.planned : Use.used);
+        Optional<Use> use = changes.add(id, object);
+        use.ifPresent(_ -> objects.add(object));
+        return use;
     }
 
     private void report(MalformedObjectException e, String file, int line, ObjectId id) {
@@ -278,86 +237,17 @@ public final class AppliedObjects implements ObjectSink {
         return placed;
     }
 
-    private static Optional<Change> change(ObservedObject fact) {
-        return switch (fact) {
-            case ObservedObject.OfNode(var node, _) -> Optional.of(new Change.NodePut(node));
-            case ObservedObject.OfPod(var pod) -> Optional.of(new Change.PodPut(pod));
-            case ObservedObject.OfClaim(var claim) -> Optional.of(new Change.ClaimPut(claim));
-            case ObservedObject.OfStorageClass(var it) ->
-                    Optional.of(new Change.StorageClassPut(it));
-            case ObservedObject.OfStatefulSet(var owner) ->
-                    Optional.of(new Change.StatefulSetPut(owner));
-            case ObservedObject.OfPolicy(var policy) -> Optional.of(new Change.PolicyPut(policy));
-            case ObservedObject.OfReport(var report) -> Optional.of(new Change.ReportPut(report));
-            case ObservedObject.OfVolume _,
-                    ObservedObject.OfStorage _,
-                    ObservedObject.OfNamespace _,
-                    ObservedObject.OfDrivers _,
-                    ObservedObject.OfCsiDriver _,
-                    ObservedObject.OfDrains _,
-                    ObservedObject.OfBackingImage _,
-                    ObservedObject.OfListed _,
-                    ObservedObject.OfOther _ ->
-                    Optional.empty();
-        };
-    }
-
-    /** Returns the changes of the view in the order of the objects, without {@link #newVolumes}. */
+    /** Returns the changes of the view in the order of the objects, without PersistentVolumes. */
     public List<Change> changes() {
-        return List.copyOf(changes);
+        return changes.asWritten();
     }
 
     /**
-     * Returns {@link #changes} for one cluster, where a StatefulSet without {@code replicas} keeps
-     * its stored count.
+     * Returns what the objects change in one cluster. It keeps its PersistentVolumes, and the count
+     * of a StatefulSet without {@code replicas}.
      */
     public List<Change> changesIn(ClusterView view) {
-        List<Change> all = new ArrayList<>(changes);
-        all.replaceAll(change ->
-                change instanceof Change.StatefulSetPut(StatefulSetState set)
-                        ? new Change.StatefulSetPut(counted(set, view))
-                        : change);
-        if (!updates.isEmpty()) {
-            all.add(new Change.ListedPut(List.copyOf(updates.values())));
-        }
-        return all;
-    }
-
-    private StatefulSetState counted(StatefulSetState set, ClusterView view) {
-        @Nullable StatefulSetState stored = view.owner(set.namespace(), set.name());
-        ListedFact.@Nullable SetUpdate update = updates.get(set.key());
-        return stored != null && update != null && update.keepsCount()
-                ? set.withReplicas(stored.replicas())
-                : set;
-    }
-
-    /** Returns the changes that add the PersistentVolumes which the cluster does not have yet. */
-    public List<Change> newVolumes(ClusterView view) {
-        return volumes.entrySet().stream()
-                .filter(each -> view.volume(each.getKey()) == null)
-                .flatMap(each -> each.getValue().stream())
-                .map(change ->
-                        change instanceof Change.VolumePut(VolumeState volume)
-                                ? new Change.VolumePut(withStoredCopies(volume, view))
-                                : change)
-                .toList();
-    }
-
-    /**
-     * A PersistentVolume may name a volume that its storage system has already, as after a restore.
-     */
-    private VolumeState withStoredCopies(VolumeState volume, ClusterView view) {
-        String handle = handles.getOrDefault(volume.name(), "");
-        return view.storageSystems().stream()
-                .flatMap(system ->
-                        Stream.ofNullable(
-                                view.volume(
-                                        VolumeState.withoutPersistentVolume(
-                                                handle, system.name()))))
-                .filter(stored -> stored.driver().equals(volume.driver()))
-                .findFirst()
-                .map(stored -> volume.withCopies(stored.copies()))
-                .orElse(volume);
+        return changes.in(view);
     }
 
     /** The Deployments, Jobs and Pods, in their order. */

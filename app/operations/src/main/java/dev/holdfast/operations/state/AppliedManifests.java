@@ -58,10 +58,7 @@ public final class AppliedManifests {
             }
         }
         return new Manifests(
-                Stream.of(
-                                first,
-                                applied.newVolumes(situation.view()),
-                                applied.changesIn(situation.view()))
+                Stream.of(first, applied.changesIn(situation.view()))
                         .flatMap(List::stream)
                         .toList(),
                 applied.rollouts(situation.view(), present),
