@@ -54,6 +54,12 @@
   exit: [0, 1, 2]
   lacks: [remove the taint, tolerate it in the pod template]
   why: Piraeus sets this taint while a volume on the node has no quorum, and sets it again if it is removed. n3 must come back.
+- name: taint-of-forced-errors
+  command: [why, db/shop, --state, taint-of-forced-errors.yaml]
+  exit: [0, 1, 2]
+  contains: [Piraeus then removes the taint drbd.linbit.com/force-io-error]
+  lacks: [remove the taint, tolerate it in the pod template]
+  why: Piraeus sets this taint until no pod has the failing volume open, and sets it again if it is removed.
 - name: uncordon-a-node-of-the-drain
   folder: uncordon-a-node-of-the-drain
   command: [drain-check, n1, n2, --state, cluster.yaml]
