@@ -24,6 +24,12 @@
   command: [waves, n1, --state, cluster.yaml]
   exit: [0]
   why: With this setting Longhorn detaches the volume itself.
+- name: longhorn-leaves-what-kubernetes-has-attached
+  folder: longhorn-detaches-when-cordoned
+  command: [waves, n1, --state, cluster.yaml, --state, attached-by-kubernetes.yaml]
+  exit: [1]
+  contains: [is attached to n1 without a pod]
+  why: The setting ends only the attachments that were made through Longhorn's own API.
 - name: linstor-affinity-names-an-evacuated-node
   folder: linstor-affinity-names-an-evacuated-node
   command: [why, db/shop-0, --state, cluster.yaml]
