@@ -94,6 +94,17 @@ final class ServerOptionIT {
     }
 
     @Test
+    void aNamespaceWithoutPodsMayBeUnwatchedAndNoOtherIsNamed(@TempDir Path folder)
+            throws IOException {
+        Run run = command(folder, "admin", "locality", "-n", "casandra");
+
+        assertThat(run.out().replaceAll("\\s+", " "))
+                .startsWith(
+                        "Holdfast sees no pod in namespace casandra. It may not watch that namespace")
+                .doesNotContain("cassandra");
+    }
+
+    @Test
     void theCommandLineSeesNoMoreThanItsTokenMay(@TempDir Path folder) throws IOException {
         Run all = command(folder, "dba", "survive");
         Run some = command(folder, "dba", "survive", "-n", "cassandra");

@@ -318,6 +318,8 @@ final class CommonClustersIT {
             assertThat(texts(".locality tbody tr"))
                     .hasSize(100)
                     .noneMatch(row -> row.contains("not tried"));
+            assertThat(texts(".note code"))
+                    .contains("holdfast locality -A", "holdfast move --to-copies -A");
         }
     }
 }
