@@ -4,6 +4,8 @@ import static dev.holdfast.app.ask.PlannedCluster.said;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +19,9 @@ final class PlanGuessesTest {
             "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {template: {spec: {containers: [{name: main, image: web}], %s}}}}";
     private static final String STORE =
             "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: store, namespace: db, annotations: {holdfast.dev/data: majority}}, spec: {replicas: 5, updateStrategy: {%s}, template: {metadata: {labels: {app: store}}, spec: {containers: [{name: main, image: 'store:%d'}]}}, volumeClaimTemplates: [{metadata: {name: data}}]}}";
+
+    private static final String POLICY =
+            "{apiVersion: holdfast.dev/v1alpha1, kind: DataPlacementPolicy, metadata: {name: store, namespace: db}, spec: {enforcement: %s, selector: {matchLabels: {app: store}}, roles: [{replication: {factor: %d}, survive: [{lose: {zone: 1}}]}]}}";
 
     private final PlannedCluster cluster;
 
@@ -81,15 +86,81 @@ final class PlanGuessesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Warn, 2 Unknown: db/store has no replicas in the manifest", "Enforce, 0 Yes"})
-    void theFirstApplyWithoutReplicasMayScaleToOne(String enforcement, String answer) {
+    @CsvSource({
+        "Warn, Warn, 2 Unknown: db/store has no replicas in the manifest",
+        "Warn, Enforce, 2 Unknown: db/store has no replicas in the manifest",
+        "Enforce, Warn, 2 Unknown: db/store has no replicas in the manifest",
+        "Enforce, Enforce, 0 Yes"
+    })
+    void theFirstApplyWithoutReplicasMayScaleToOne(String stored, String applied, String answer) {
         String store = STORE.formatted("", 1);
         addStore(store);
-        cluster.add(
-                "{apiVersion: holdfast.dev/v1alpha1, kind: DataPlacementPolicy, metadata: {name: store, namespace: db}, spec: {enforcement: %s, selector: {matchLabels: {app: store}}, roles: [{replication: {factor: 5}, survive: [{lose: {zone: 1}}]}]}}"
-                        .formatted(enforcement));
+        cluster.add(POLICY.formatted(stored, 5));
 
-        assertThat(said(cluster.apply(store.replace("replicas: 5, ", "")))).startsWith(answer);
+        assertThat(said(cluster.apply(withoutReplicas(store), POLICY.formatted(applied, 5))))
+                .startsWith(answer);
+    }
+
+    @Test
+    void aWeakerPolicyInTheClusterMayLetTheScaleDownPass() {
+        String store = STORE.formatted("", 1);
+        addStore(store);
+        cluster.add(POLICY.formatted("Enforce", 5).replace("factor: 5", "by: Any, factor: 1"));
+
+        assertThat(said(cluster.apply(withoutReplicas(store), POLICY.formatted("Enforce", 5))))
+                .startsWith("2 Unknown: db/store has no replicas in the manifest");
+    }
+
+    @Test
+    void aPolicyInTheManifestMayComeTooLateForAnUpdate() {
+        addStore(STORE.formatted("", 1));
+
+        assertThat(
+                        said(
+                                cluster.apply(
+                                        STORE.formatted("rollingUpdate: {maxUnavailable: 3}", 2),
+                                        POLICY.formatted("Enforce", 5))))
+                .startsWith("2 Unknown: the update of db/store may stop 3 members");
+    }
+
+    @Test
+    void theClaimsOfUnknownSoftwareMayBeScaledAwayToo() {
+        String store = STORE.formatted("", 1).replace("holdfast.dev/data: majority", "");
+        addStore(store);
+
+        assertThat(said(cluster.apply(withoutReplicas(store))))
+                .startsWith("2 Unknown")
+                .contains("db/store has no replicas in the manifest");
+    }
+
+    @Test
+    void theStatefulSetsOfOneDatabaseMayBeScaledToOneTogether() {
+        cluster.add(
+                        POLICY.formatted("Warn", 6)
+                                .replace("survive:", "quorum: {read: 3, write: 3}, survive:"))
+                .nodes("f1");
+        List<String> sets = new ArrayList<>();
+        for (String zones : List.of("ab", "cd", "ef")) {
+            sets.add(
+                    STORE.formatted("", 1)
+                            .replace("name: store", "name: " + zones)
+                            .replace("replicas: 5", "replicas: 2"));
+            cluster.add(sets.getLast());
+            addMembers(zones, zones);
+        }
+
+        assertThat(said(cluster.apply(withoutReplicas(sets.getFirst())))).startsWith("0 Yes");
+        assertThat(
+                        said(
+                                cluster.apply(
+                                        sets.stream()
+                                                .map(PlanGuessesTest::withoutReplicas)
+                                                .toArray(String[]::new))))
+                .startsWith("2 Unknown: db/ab has no replicas in the manifest");
+    }
+
+    private static String withoutReplicas(String statefulSet) {
+        return statefulSet.replaceAll("replicas: ., ", "");
     }
 
     @Test
@@ -162,12 +233,17 @@ final class PlanGuessesTest {
 
     private void addStore(String statefulSet) {
         cluster.add(statefulSet);
-        for (int i = 0; i < 5; i++) {
-            String node = "abcde".charAt(i) + "1";
-            cluster.claim("data-store-" + i, node)
+        addMembers("store", "abcde");
+    }
+
+    /** Adds a Ready pod of a StatefulSet in each zone. */
+    private void addMembers(String set, String zones) {
+        for (int i = 0; i < zones.length(); i++) {
+            String node = zones.charAt(i) + "1";
+            cluster.claim("data-%s-%d".formatted(set, i), node)
                     .add(
-                            "{apiVersion: v1, kind: Pod, metadata: {name: store-%d, namespace: db, labels: {app: store}, ownerReferences: [{kind: StatefulSet, name: store, controller: true}]}, spec: {nodeName: %s, containers: [{name: main, image: 'store:1'}], volumes: [{name: data, persistentVolumeClaim: {claimName: data-store-%1$d}}]}, status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}}"
-                                    .formatted(i, node));
+                            "{apiVersion: v1, kind: Pod, metadata: {name: %s-%d, namespace: db, labels: {app: store}, ownerReferences: [{kind: StatefulSet, name: %1$s, controller: true}]}, spec: {nodeName: %3$s, containers: [{name: main, image: 'store:1'}], volumes: [{name: data, persistentVolumeClaim: {claimName: data-%1$s-%2$d}}]}, status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}}"
+                                    .formatted(set, i, node));
         }
     }
 

@@ -68,15 +68,11 @@ final class PlannedResize {
      */
     ClusterView of(ClusterView view, PlanScope scope) {
         ClusterView scaled = view;
+        PlannedUpdate updates = new PlannedUpdate(situation, objections, stepLimit, view);
         for (StatefulSetState statefulSet : scope.statefulSets()) {
             stepLimit.countNewPods(statefulSet.template(), statefulSet.replicas());
             stepLimit.countNodeTests(scaled, statefulSet.template(), 0);
-            view.listed()
-                    .about(ListedFact.SetUpdate.class, statefulSet.key())
-                    .findFirst()
-                    .ifPresent(update ->
-                            new PlannedUpdate(situation, objections, stepLimit)
-                                    .check(statefulSet, update, () -> databases(view).view()));
+            updates.check(statefulSet);
             List<PodState> leaving = ScaleDown.leaving(scaled, statefulSet, statefulSet.replicas());
             if (!leaving.isEmpty()) {
                 gone.addAll(leaving);
