@@ -10,9 +10,9 @@ import dev.holdfast.move.Moves;
 import dev.holdfast.move.check.MoveCheck;
 import dev.holdfast.move.check.MoveDecision;
 import dev.holdfast.reason.HoldfastCommand;
-import dev.holdfast.reason.Remedy;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.VolumeState;
@@ -36,6 +36,10 @@ final class MoveAdvice {
      */
     static AdviceStep of(AdviceStep step, AdviceTrial before, PodState pod, AdvicePlaces places) {
         boolean replacesWithEmptyMember = step.action() == Action.Rebuild;
+        Optional<String> noCopy = whyNoCopy(step, before.view(), pod, List.of(step.to()));
+        if (noCopy.isPresent()) {
+            return step.but(noCopy.get());
+        }
         // Without an enforced policy, the step itself says how: by the database's manual.
         boolean saysWhyNot = !replacesWithEmptyMember || before.policy().isEnforced();
         if (before.steps().stream().anyMatch(earlier -> earlier.action() != Action.Uncordon)) {
@@ -76,15 +80,10 @@ final class MoveAdvice {
     /** Adds the command to a step, with the warnings that the command would print. */
     private static AdviceStep with(AdviceStep step, MoveDecision.Go go, ClusterView view) {
         PodState pod = go.pod();
-        Optional<Remedy> closed =
-                deletesClaims(go) ? toPlaceOnlyCopy(view, pod, step.to()) : Optional.empty();
-        if (closed.isPresent()) {
-            return closed.flatMap(Remedy::command)
-                    .map(step::by)
-                    .orElse(step)
-                    .but(
-                            "%s takes no copy now. First %s, and ask again."
-                                    .formatted(step.to(), closed.get().action()));
+        // kube-scheduler may choose any of these nodes, not only that of the step.
+        Optional<String> noCopy = whyNoCopy(step, view, pod, go.to());
+        if (noCopy.isPresent()) {
+            return step.but(noCopy.get());
         }
         List<String> cautions = new ArrayList<>();
         if (go.deletesData()) {
@@ -100,17 +99,32 @@ final class MoveAdvice {
     }
 
     /**
-     * Returns what to do before a node takes the only copy of a new volume like the pod's.
-     * Otherwise that copy goes to another node, and the data is deleted for no gain.
+     * Returns a caution if a step starts a member empty, and one of some nodes would not take the
+     * only copy of its new volume. The member's data would then be deleted for no gain.
      */
-    private static Optional<Remedy> toPlaceOnlyCopy(ClusterView view, PodState pod, String node) {
+    private static Optional<String> whyNoCopy(
+            AdviceStep step, ClusterView view, PodState pod, List<String> nodes) {
+        if (step.action() != Action.Rebuild) {
+            return Optional.empty();
+        }
         return DataVolume.allOf(view, pod).stream()
                 .flatMap(data -> Stream.ofNullable(data.volume()))
                 .filter(volume ->
                         volume.copies() instanceof VolumeState.Copies.Listed listed
                                 && listed.wanted() == 1)
-                .flatMap(volume -> ClosedNodes.toOpen(view, volume, List.of(node)).stream())
+                .flatMap(volume ->
+                        nodes.stream()
+                                .flatMap(name -> Stream.ofNullable(view.node(name)))
+                                .flatMap(node -> whyNoCopy(view, volume, node).stream()))
                 .findFirst();
+    }
+
+    private static Optional<String> whyNoCopy(
+            ClusterView view, VolumeState volume, NodeState node) {
+        return ClosedNodes.beforeCopy(view, volume, node)
+                .map(first ->
+                        "%s takes no copy now, so the new volume would be on another node. First %s, and ask again."
+                                .formatted(node.name(), first.action()));
     }
 
     private static String sentence(MoveDecision.Refused refused) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dryrun.Examples;
+import dev.holdfast.dryrun.advice.AdviceStep;
 import dev.holdfast.dryrun.advice.Suggestion;
 import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.eviction.DisruptionBudgets;
@@ -28,11 +29,15 @@ import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Schedulers;
+import dev.holdfast.view.StorageSystemState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What move and park would do to db-0, which shares zone a with db-1. */
 final class MoveCheckTest {
@@ -415,5 +420,41 @@ final class MoveCheckTest {
                 .singleElement()
                 .asString()
                 .contains("Save first what you need of data-db-0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Warn, c1", "Enforce, c1", "Enforce, c2"})
+    void noMemberIsEmptiedForANodeThatTakesNoCopy(String enforcement, String closed) {
+        cluster.nodes("c2")
+                .policy(
+                        "p",
+                        "{enforcement: %s, selector: {matchLabels: {app: db}}, roles: [{%s}]}"
+                                .formatted(enforcement, THREE))
+                .pinned("db-0", "a1")
+                .pinned("db-1", "a2")
+                .pinned("db-2", "b1");
+        assertThat(advice().steps().getFirst().command().isPresent())
+                .isEqualTo(enforcement.equals("Enforce"));
+
+        cluster.put(
+                new Change.StorageSystemPut(
+                        new StorageSystemState(
+                                "storage",
+                                List.of(),
+                                Set.of(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                /* outside= */ false,
+                                Set.of(closed),
+                                Optional.empty())));
+        AdviceStep step = advice().steps().getFirst();
+
+        assertThat(step.text()).startsWith("replace db-0 by an empty member on c1");
+        assertThat(step.command()).isEmpty();
+        assertThat(step.caution())
+                .contains(
+                        "%s takes no copy now, so the new volume would be on another node. First let storage put new copies on %1$s, and ask again."
+                                .formatted(closed));
     }
 }
