@@ -5,6 +5,7 @@ import dev.holdfast.dryrun.overview.Overview.Member;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.presets.discovery.ReportedRoles;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.status.RemainingService;
 import dev.holdfast.view.Change;
@@ -118,6 +119,7 @@ public final class RiskCauses {
         }
         return (allRun
                         && zones.size() == 2
+                        && hasSeparateGroups(database)
                         && ofZones.stream().anyMatch(loss -> spreadingHelps(database, loss, 3)))
                 ? RiskCause.TWO_ZONES
                 : RiskCause.OTHER;
@@ -194,28 +196,69 @@ public final class RiskCauses {
     }
 
     /**
-     * Whether the database would survive if the lost nodes had only their share of its members.
+     * Whether the database would survive if the lost nodes had only their share of each replica
+     * group.
      *
      * @param places over how many nodes or zones the members can spread
      */
     private boolean spreadingHelps(Database database, Loss loss, int places) {
+        return loss.isSurvivedWith(
+                database,
+                refuge ->
+                        pods(database)
+                                .collect(Collectors.groupingBy(pod -> groupsOf(database, pod)))
+                                .values()
+                                .stream()
+                                .flatMap(group -> beyondShare(group, loss, places))
+                                .flatMap(pod -> moved(pod, refuge)));
+    }
+
+    /** Returns the members of a replica group that a loss would not take if they were spread. */
+    private static Stream<PodState> beyondShare(List<PodState> group, Loss loss, int places) {
         List<PodState> lost =
-                pods(database)
+                group.stream()
                         .filter(pod -> pod.node().filter(loss.nodes::contains).isPresent())
                         .toList();
-        int share = Math.ceilDiv(database.members().size(), places);
-        // Neighbours in the list often hold the same data, so those that stay are far apart in it.
+        int share = Math.ceilDiv(group.size(), places);
+        // Where reports tell the groups, neighbours in the list often hold the same data. So those
+        // that stay are far apart in it.
         Set<Integer> staying =
                 IntStream.range(0, share)
                         .mapToObj(i -> i * lost.size() / share)
                         .collect(Collectors.toSet());
-        return loss.isSurvivedWith(
-                database,
-                refuge ->
-                        IntStream.range(0, lost.size())
-                                .filter(i -> !staying.contains(i))
-                                .mapToObj(lost::get)
-                                .flatMap(pod -> moved(pod, refuge)));
+        return IntStream.range(0, lost.size())
+                .filter(i -> !staying.contains(i))
+                .mapToObj(lost::get);
+    }
+
+    /**
+     * Returns a member's replica group by the index of each of its roles. The name is empty unless
+     * the policy puts it into exactly one.
+     */
+    private Map<Integer, Optional<String>> groupsOf(Database database, PodState pod) {
+        Map<Integer, Optional<String>> groups = new HashMap<>();
+        view.policy(database.policy())
+                .ifPresent(policy -> {
+                    for (int role : policy.rolesOf(pod)) {
+                        List<String> own = policy.roles().get(role).groupsOf(pod);
+                        groups.put(
+                                role,
+                                own.size() == 1 ? Optional.of(own.getFirst()) : Optional.empty());
+                    }
+                });
+        return groups;
+    }
+
+    /**
+     * Whether each member is in one group. Otherwise {@link #spreadingHelps} may miss a spread that
+     * helps.
+     */
+    private boolean hasSeparateGroups(Database database) {
+        return pods(database)
+                .allMatch(pod ->
+                        !ReportedRoles.isInGroup(view, pod)
+                                && !groupsOf(database, pod)
+                                        .containsValue(Optional.<String>empty()));
     }
 
     /** Whether the database would survive if its members that are down ran outside the loss. */

@@ -204,6 +204,23 @@ final class RiskCausesTest {
                 .isEqualTo(cause);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "2, One, db-0-0@a1 db-0-1@a2 db-1-0@a3 db-1-1@b1 db-2-0@b2 db-2-1@b3, SAME_ZONE",
+        "3, Majority, db-0-0@a1 db-0-1@a2 db-0-2@b1 db-1-0@a3 db-1-1@b2 db-1-2@b3, TWO_ZONES"
+    })
+    void eachShardSpreadsByItself(int factor, String quorum, String pods, RiskCause cause) {
+        SmallCluster cluster =
+                new SmallCluster()
+                        .enforce(
+                                "replication: {by: Pattern, pattern: 'db-(.)', factor: %d}, quorum: {read: %s, write: %2$s}, survive: [{lose: {zone: 1}, after: Now}]"
+                                        .formatted(factor, quorum))
+                        .nodes("a1", "a2", "a3", "b1", "b2", "b3")
+                        .db(pods.split(" ", -1));
+
+        assertThat(cause(cluster)).isEqualTo(cause);
+    }
+
     @Test
     void membersCannotSpreadOverOneZone() {
         SmallCluster cluster =
