@@ -154,4 +154,27 @@ public record PolicyMembers(DataPlacementPolicy policy, List<RoleMembers> roles)
         return policy().key()
                 + (roles().size() == 1 && role.equals(Role.DEFAULT_NAME) ? "" : " (" + role + ")");
     }
+
+    /**
+     * Names one replica group among those of all policies.
+     *
+     * @param policy {@code namespace/name}
+     * @param role an index into {@link #roles}
+     */
+    public record GroupKey(String policy, int role, String group) {}
+
+    /**
+     * Returns the replica groups of a member, over all its roles. The members of a role whose
+     * groups are unknown count as one group.
+     */
+    public List<GroupKey> groupKeysOf(PodState pod) {
+        List<GroupKey> keys = new ArrayList<>();
+        for (int role : rolesOf(pod)) {
+            List<String> groups = roles().get(role).groupsOf(pod);
+            for (String group : groups.isEmpty() ? List.of(RoleMembers.ONE_GROUP) : groups) {
+                keys.add(new GroupKey(policy().key(), role, group));
+            }
+        }
+        return keys;
+    }
 }

@@ -111,6 +111,24 @@ final class PlanGuessesTest {
                 .startsWith("2 Unknown: db/store has no replicas in the manifest");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "Enforce, Warn, 2 Unknown: db/store has no replicas",
+        "Enforce, Enforce, 0 Yes",
+        "Warn, Warn, 0 Yes"
+    })
+    void aManifestMayEndTheProtectionOfItsNamespaceFirst(
+            String stored, String applied, String answer) {
+        String namespace =
+                "{apiVersion: v1, kind: Namespace, metadata: {name: db, labels: {holdfast.dev/protect: %s}}}";
+        String store = STORE.formatted("", 1);
+        addStore(store);
+        cluster.add(POLICY.formatted("Enforce", 5)).add(namespace.formatted(stored));
+
+        assertThat(said(cluster.apply(namespace.formatted(applied), withoutReplicas(store))))
+                .startsWith(answer);
+    }
+
     @Test
     void aPolicyInTheManifestMayComeTooLateForAnUpdate() {
         addStore(STORE.formatted("", 1));
@@ -135,9 +153,45 @@ final class PlanGuessesTest {
 
     @Test
     void theStatefulSetsOfOneDatabaseMayBeScaledToOneTogether() {
+        List<String> sets = addThreeSets("Warn", 3);
+
+        assertThat(said(cluster.apply(withoutReplicas(sets.getFirst())))).startsWith("0 Yes");
+        assertThat(
+                        said(
+                                cluster.apply(
+                                        sets.stream()
+                                                .map(PlanGuessesTest::withoutReplicas)
+                                                .toArray(String[]::new))))
+                .startsWith("2 Unknown: db/ab has no replicas in the manifest");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Warn, 4, 3, 2, 2 Unknown: the updates of db/ab",
+        "Warn, 4, 2, 2, 0 Yes",
+        "Warn, 4, 3, 1, 0 Yes",
+        "Warn, 3, 3, 2, 0 Yes",
+        "Enforce, 4, 3, 2, 0 Yes"
+    })
+    void theStatefulSetsOfOneDatabaseRestartTheirPodsTogether(
+            String enforcement, int quorum, int applied, int image, String answer) {
+        String[] sets =
+                addThreeSets(enforcement, quorum).stream()
+                        .limit(applied)
+                        .map(set -> set.replace("store:1", "store:" + image))
+                        .toArray(String[]::new);
+
+        assertThat(said(cluster.apply(sets))).startsWith(answer);
+    }
+
+    /** Adds a database of six members in three StatefulSets, and returns their manifests. */
+    private List<String> addThreeSets(String enforcement, int quorum) {
         cluster.add(
-                        POLICY.formatted("Warn", 6)
-                                .replace("survive:", "quorum: {read: 3, write: 3}, survive:"))
+                        POLICY.formatted(enforcement, 6)
+                                .replace(
+                                        "survive:",
+                                        "quorum: {read: %d, write: %1$d}, survive:"
+                                                .formatted(quorum)))
                 .nodes("f1");
         List<String> sets = new ArrayList<>();
         for (String zones : List.of("ab", "cd", "ef")) {
@@ -149,14 +203,7 @@ final class PlanGuessesTest {
             addMembers(zones, zones);
         }
 
-        assertThat(said(cluster.apply(withoutReplicas(sets.getFirst())))).startsWith("0 Yes");
-        assertThat(
-                        said(
-                                cluster.apply(
-                                        sets.stream()
-                                                .map(PlanGuessesTest::withoutReplicas)
-                                                .toArray(String[]::new))))
-                .startsWith("2 Unknown: db/ab has no replicas in the manifest");
+        return sets;
     }
 
     private static String withoutReplicas(String statefulSet) {

@@ -3,16 +3,18 @@ package dev.holdfast.dryrun.plan;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.eviction.scaledown.ScaleDown;
+import dev.holdfast.policy.PolicySpec.Enforcement;
+import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.Software;
 import dev.holdfast.view.StatefulSetState;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,13 +23,11 @@ import org.jspecify.annotations.Nullable;
  * and whether its update stops more members at once than the database can do without.
  */
 final class PlannedUpdate {
-    /** Limits the sets of members that are tried for one StatefulSet. */
-    private static final int MOST_SETS = 200;
-
     private final Situation situation;
     private final PlanObjections objections;
     private final StepLimit stepLimit;
     private final ClusterView applied;
+    private final PlannedRestarts restarts;
     private @Nullable ClusterView judged;
     private @Nullable ClusterView scaledToOne;
 
@@ -45,6 +45,9 @@ final class PlannedUpdate {
         this.objections = objections;
         this.stepLimit = stepLimit;
         this.applied = applied;
+        this.restarts =
+                new PlannedRestarts(
+                        this::judged, this::isGuarded, situation.now(), objections, stepLimit);
     }
 
     /** Does nothing for a StatefulSet that is not in the manifest. */
@@ -69,15 +72,19 @@ final class PlannedUpdate {
         if (update.keepsCount() && stored.replicas() == set.replicas() && set.replicas() != 1) {
             checkCount(set);
         }
-        int atOnce = update.atOnceOf(set.replicas());
-        // The view lacks most fields of a template, so any manifest may restart the pods.
-        if (atOnce > 1 && !survives(judged(), set, update)) {
-            // No certain no: an older Kubernetes ignores the field.
-            objections.doubt(
-                    "the update of %s may stop %d members at once, which may not be safe"
-                            .formatted(set.key(), atOnce),
-                    ToDo.of("set updateStrategy.rollingUpdate.maxUnavailable: 1"));
-        }
+        restarts.check(set, update, !hasSameTemplate(stored, set));
+    }
+
+    /** Checks what the StatefulSets do together. Call it after {@link #check} of each. */
+    void finish() {
+        restarts.checkTogether();
+    }
+
+    /** The stored template may lack the containers' settings, which the service does not read. */
+    static boolean hasSameTemplate(StatefulSetState stored, StatefulSetState set) {
+        return stored.template().equals(set.template())
+                || stored.template()
+                        .equals(set.template().with(pod -> pod.software = Software.UNREAD));
     }
 
     /**
@@ -85,29 +92,30 @@ final class PlannedUpdate {
      * Nothing that Holdfast reads tells which. An enforced policy refuses the harmful scale-down.
      */
     private void checkCount(StatefulSetState set) {
-        ClusterView view = scaledToOne();
+        ClusterView view = judged();
         List<PodState> leaving =
                 ScaleDown.leaving(view, set, 1).stream()
                         .filter(pod -> !view.policiesOf(pod).isEmpty())
                         .toList();
         stepLimit.spend(20 + 4L * leaving.size());
         if (!leaving.stream().allMatch(this::isGuarded)
-                && !ScaleDown.of(
-                                view,
-                                ScaleDown.Request.of(set.withReplicas(1)),
-                                leaving,
-                                situation.now())
-                        .allowed()) {
+                && !(mayShrink(view, set, leaving) && mayShrink(scaledToOne(), set, leaving))) {
             objections.doubt(
                     "%s has no replicas in the manifest. If its last apply had them, this one scales it from %d to 1, which may not be safe"
                             .formatted(set.key(), set.replicas()),
                     ToDo.of(
-                            "state replicas in the manifest, or first enforce a policy, which refuses that scale-down"));
+                            "state replicas in the manifest, or first apply an enforced policy by itself; it refuses that scale-down"));
         } else {
             objections.assume(
                     "%s keeps its %d replicas, since the manifest names none. The first apply that removes the field sets it to 1."
                             .formatted(set.key(), set.replicas()));
         }
+    }
+
+    private boolean mayShrink(ClusterView view, StatefulSetState set, List<PodState> leaving) {
+        return ScaleDown.of(
+                        view, ScaleDown.Request.of(set.withReplicas(1)), leaving, situation.now())
+                .allowed();
     }
 
     /**
@@ -116,11 +124,31 @@ final class PlannedUpdate {
      */
     private boolean isGuarded(PodState pod) {
         List<PolicyMembers> stored = Eviction.enforcing(situation.view(), pod);
-        return Eviction.enforcing(applied, pod).stream()
-                .anyMatch(after ->
-                        stored.stream()
-                                .anyMatch(before ->
-                                        before.policy().spec().equals(after.policy().spec())));
+        return !endsProtection(pod.namespace())
+                && Eviction.enforcing(applied, pod).stream()
+                        .anyMatch(after ->
+                                stored.stream()
+                                        .anyMatch(before ->
+                                                before.policy()
+                                                        .spec()
+                                                        .equals(after.policy().spec())));
+    }
+
+    /**
+     * Whether the manifest gives a namespace the label that turns its generated policies off, or
+     * into warnings.
+     */
+    private boolean endsProtection(String namespace) {
+        Optional<String> label = protection(applied, namespace);
+        return label.filter(value -> !value.equals(Enforcement.Enforce.name())).isPresent()
+                && !label.equals(protection(situation.view(), namespace));
+    }
+
+    private static Optional<String> protection(ClusterView view, String namespace) {
+        return view.listed()
+                .about(ListedFact.NamespaceLabels.class, namespace)
+                .findFirst()
+                .map(its -> its.labels().get(WellKnown.PROTECT));
     }
 
     /** Returns the view with the policies that presets add. */
@@ -152,52 +180,5 @@ final class PlannedUpdate {
                                             .toList());
         }
         return scaledToOne;
-    }
-
-    /**
-     * Pods start at their own pace, so any of them may be down together. An enforced policy refuses
-     * the deletion that is too much.
-     */
-    private boolean survives(ClusterView view, StatefulSetState set, ListedFact.SetUpdate update) {
-        List<PodState> members =
-                IntStream.range(Math.max(0, update.partition()), set.replicas())
-                        .mapToObj(index -> view.pod(set.namespace(), set.pod(index).name()))
-                        .flatMap(Stream::ofNullable)
-                        .filter(pod -> pod.node().isPresent() && !view.policiesOf(pod).isEmpty())
-                        .toList();
-        int size = Math.min(update.atOnceOf(set.replicas()), members.size());
-        if (size < 2 || members.stream().allMatch(this::isGuarded)) {
-            return true;
-        }
-        int[] chosen = IntStream.range(0, size).toArray();
-        for (int tried = 0; tried < MOST_SETS; tried++) {
-            stepLimit.spend(20 + 4L * members.size());
-            List<PodState> down = new ArrayList<>();
-            IntStream.of(chosen).forEach(index -> down.add(members.get(index)));
-            if (!Eviction.together(view, down, situation.now()).allowed()) {
-                return false;
-            }
-            if (!advance(chosen, members.size())) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /**
-     * Steps to the next ascending choice of indexes below a bound, and returns whether there is
-     * one.
-     */
-    private static boolean advance(int[] chosen, int bound) {
-        for (int i = chosen.length - 1; i >= 0; i--) {
-            if (chosen[i] < bound - chosen.length + i) {
-                chosen[i]++;
-                for (int next = i + 1; next < chosen.length; next++) {
-                    chosen[next] = chosen[next - 1] + 1;
-                }
-                return true;
-            }
-        }
-        return false;
     }
 }
