@@ -5,7 +5,6 @@ import dev.holdfast.dryrun.overview.Overview.Member;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.PolicyStatus.Result;
-import dev.holdfast.presets.discovery.ReportedRoles;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.status.RemainingService;
 import dev.holdfast.view.Change;
@@ -20,8 +19,11 @@ import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copies;
 import dev.holdfast.view.VolumeState.Copy;
 import dev.holdfast.whatif.WhatIf;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -119,7 +121,6 @@ public final class RiskCauses {
         }
         return (allRun
                         && zones.size() == 2
-                        && hasSeparateGroups(database)
                         && ofZones.stream().anyMatch(loss -> spreadingHelps(database, loss, 3)))
                 ? RiskCause.TWO_ZONES
                 : RiskCause.OTHER;
@@ -202,63 +203,37 @@ public final class RiskCauses {
      * @param places over how many nodes or zones the members can spread
      */
     private boolean spreadingHelps(Database database, Loss loss, int places) {
+        Map<String, PodState> moving = new LinkedHashMap<>();
+        for (List<PodState> group : groups(database)) {
+            // Groups may overlap, so an earlier one may have moved some of these members.
+            group.stream()
+                    .filter(pod ->
+                            pod.node().filter(loss.nodes::contains).isPresent()
+                                    && !moving.containsKey(pod.name()))
+                    .skip(Math.ceilDiv(group.size(), places))
+                    .toList()
+                    .forEach(pod -> moving.put(pod.name(), pod));
+        }
         return loss.isSurvivedWith(
-                database,
-                refuge ->
-                        pods(database)
-                                .collect(Collectors.groupingBy(pod -> groupsOf(database, pod)))
-                                .values()
-                                .stream()
-                                .flatMap(group -> beyondShare(group, loss, places))
-                                .flatMap(pod -> moved(pod, refuge)));
+                database, refuge -> moving.values().stream().flatMap(pod -> moved(pod, refuge)));
     }
 
-    /** Returns the members of a replica group that a loss would not take if they were spread. */
-    private static Stream<PodState> beyondShare(List<PodState> group, Loss loss, int places) {
-        List<PodState> lost =
-                group.stream()
-                        .filter(pod -> pod.node().filter(loss.nodes::contains).isPresent())
-                        .toList();
-        int share = Math.ceilDiv(group.size(), places);
-        // Where reports tell the groups, neighbours in the list often hold the same data. So those
-        // that stay are far apart in it.
-        Set<Integer> staying =
-                IntStream.range(0, share)
-                        .mapToObj(i -> i * lost.size() / share)
-                        .collect(Collectors.toSet());
-        return IntStream.range(0, lost.size())
-                .filter(i -> !staying.contains(i))
-                .mapToObj(lost::get);
-    }
-
-    /**
-     * Returns a member's replica group by the index of each of its roles. The name is empty unless
-     * the policy puts it into exactly one.
-     */
-    private Map<Integer, Optional<String>> groupsOf(Database database, PodState pod) {
-        Map<Integer, Optional<String>> groups = new HashMap<>();
-        view.policy(database.policy())
-                .ifPresent(policy -> {
-                    for (int role : policy.rolesOf(pod)) {
-                        List<String> own = policy.roles().get(role).groupsOf(pod);
-                        groups.put(
-                                role,
-                                own.size() == 1 ? Optional.of(own.getFirst()) : Optional.empty());
-                    }
-                });
-        return groups;
-    }
-
-    /**
-     * Whether each member is in one group. Otherwise {@link #spreadingHelps} may miss a spread that
-     * helps.
-     */
-    private boolean hasSeparateGroups(Database database) {
-        return pods(database)
-                .allMatch(pod ->
-                        !ReportedRoles.isInGroup(view, pod)
-                                && !groupsOf(database, pod)
-                                        .containsValue(Optional.<String>empty()));
+    /** Returns the replica groups that the policy and the reports name, the smallest first. */
+    private List<List<PodState>> groups(Database database) {
+        Map<Object, List<PodState>> groups = new LinkedHashMap<>();
+        pods(database)
+                .forEach(pod ->
+                        Stream.concat(
+                                        view.reportsOf(pod).stream()
+                                                .flatMap(report ->
+                                                        report.groupsOf(pod.name()).stream()),
+                                        view.policy(database.policy()).stream()
+                                                .flatMap(
+                                                        policy -> policy.groupKeysOf(pod).stream()))
+                                .forEach(key ->
+                                        groups.computeIfAbsent(key, _ -> new ArrayList<>())
+                                                .add(pod)));
+        return groups.values().stream().sorted(Comparator.comparingInt(List::size)).toList();
     }
 
     /** Whether the database would survive if its members that are down ran outside the loss. */

@@ -222,6 +222,36 @@ final class RiskCausesTest {
     }
 
     @Test
+    void aReportOfTheSameGroupKeepsTheCause() {
+        SmallCluster cluster =
+                new SmallCluster()
+                        .enforce(
+                                "replication: {factor: 3}, survive: [{lose: {zone: 1}, after: Now}]")
+                        .nodes("a1", "a2", "b1")
+                        .db("db-0@a1", "db-1@a2", "db-2@b1")
+                        .report(
+                                "r",
+                                "{observedAt: '2026-01-01T00:00:00Z', groups: [{name: g, members: [db-0, db-1, db-2]}], members: [{pod: db-0, uid: db-0, current: true}, {pod: db-1, uid: db-1, current: true}, {pod: db-2, uid: db-2, current: true}]}");
+
+        assertThat(cause(cluster)).isEqualTo(RiskCause.TWO_ZONES);
+    }
+
+    @Test
+    void aSecondRoleDoesNotSplitTheGroupOfTheFirst() {
+        String goal = "survive: [{lose: {zone: 1}, after: Now}]";
+        SmallCluster cluster =
+                new SmallCluster()
+                        .policy(
+                                "p",
+                                "{selector: {matchLabels: {app: db}}, roles: [{name: voters, replication: {factor: 3}, %s}, {name: data, members: {ordinals: '1-2'}, replication: {factor: 2}, quorum: {read: One, write: One}, %1$s}]}"
+                                        .formatted(goal))
+                        .nodes("a1", "a2", "b1", "c1")
+                        .db("db-0@a1", "db-1@a2", "db-2@b1");
+
+        assertThat(cause(cluster)).isEqualTo(RiskCause.SAME_ZONE);
+    }
+
+    @Test
     void membersCannotSpreadOverOneZone() {
         SmallCluster cluster =
                 new SmallCluster()
