@@ -648,7 +648,7 @@ final class Life {
 
     /** The leader raises the factor, and kube-scheduler starts a pod that waits. */
     private static boolean needsNoPerson(AdviceStep step) {
-        return (step.command().isPresent() && step.action() != AdviceStep.Action.AddCopy)
+        return step.isDoneByCommand()
                 || step.action() == AdviceStep.Action.RaiseFactor
                 || (step.action() == AdviceStep.Action.Move && step.from().isEmpty());
     }

@@ -342,6 +342,7 @@ final class AdviceSearch {
                             step.to(),
                             step.note(),
                             step.command(),
+                            step.onlyPrepares(),
                             step.caution()));
         }
         return direct;

@@ -1,6 +1,7 @@
 package dev.holdfast.dryrun.advice;
 
 import dev.holdfast.dryrun.advice.Suggestion.Kind;
+import dev.holdfast.reason.Remedy;
 import java.util.Optional;
 
 /**
@@ -10,7 +11,8 @@ import java.util.Optional;
  * @param from the node that a member runs on; empty when it runs nowhere
  * @param to the node, the zone or the value that the subject gets
  * @param note a remark, such as the target's zone; may be empty
- * @param command the shell command that does the step or, as the caution then says, prepares it
+ * @param command the shell command that does the step or prepares it
+ * @param onlyPrepares whether the step is still to be done after its command
  * @param caution a sentence that says why there is no command, or what to know before running it
  */
 public record AdviceStep(
@@ -20,18 +22,50 @@ public record AdviceStep(
         String to,
         String note,
         Optional<String> command,
+        boolean onlyPrepares,
         Optional<String> caution) {
     /** Creates a step without a command. */
     AdviceStep(Action action, String subject, String from, String to, String note) {
-        this(action, subject, from, to, note, Optional.empty(), Optional.empty());
+        this(action, subject, from, to, note, Optional.empty(), false, Optional.empty());
     }
 
     AdviceStep by(String line) {
-        return new AdviceStep(action, subject, from, to, note, Optional.of(line), caution);
+        return new AdviceStep(action, subject, from, to, note, Optional.of(line), false, caution);
+    }
+
+    /**
+     * Returns this step with what must be done before its node takes a copy of a volume.
+     *
+     * @param advice a sentence that names the remedy
+     */
+    AdviceStep after(Remedy remedy, String advice) {
+        Optional<String> line = remedy.command();
+        return new AdviceStep(
+                action,
+                subject,
+                from,
+                to,
+                note,
+                line,
+                line.isPresent(),
+                Optional.of(
+                        line.isEmpty()
+                                ? advice
+                                : advice
+                                        + " The command for the disk does not "
+                                        + (action == Action.AddCopy
+                                                ? "add the copy."
+                                                : "replace the member.")));
+    }
+
+    /** Whether to run its command is all that the step takes. */
+    public boolean isDoneByCommand() {
+        return command.isPresent() && !onlyPrepares;
     }
 
     AdviceStep but(String sentence) {
-        return new AdviceStep(action, subject, from, to, note, command, Optional.of(sentence));
+        return new AdviceStep(
+                action, subject, from, to, note, command, onlyPrepares, Optional.of(sentence));
     }
 
     /** Whether it changes the policy. */
@@ -106,7 +140,7 @@ public record AdviceStep(
                                     + subject
                                     + " by an empty member on "
                                     + to
-                                    + (command.isPresent()
+                                    + (isDoneByCommand()
                                             ? ""
                                             : ", as the manual of the database says");
                     case AddCopy ->

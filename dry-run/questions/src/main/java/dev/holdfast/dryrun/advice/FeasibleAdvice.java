@@ -223,7 +223,7 @@ public final class FeasibleAdvice {
                                                 ? FOLLOWS
                                                 : "Mind that " + PolicyRemedy.TAKEOVER + "."));
             } else {
-                byCommands &= step.command().isPresent();
+                byCommands &= step.isDoneByCommand();
             }
         }
         return result;

@@ -10,9 +10,10 @@ import dev.holdfast.move.Moves;
 import dev.holdfast.move.check.MoveCheck;
 import dev.holdfast.move.check.MoveDecision;
 import dev.holdfast.reason.HoldfastCommand;
+import dev.holdfast.reason.Remedy;
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.VolumeState;
@@ -36,9 +37,15 @@ final class MoveAdvice {
      */
     static AdviceStep of(AdviceStep step, AdviceTrial before, PodState pod, AdvicePlaces places) {
         boolean replacesWithEmptyMember = step.action() == Action.Rebuild;
-        Optional<String> noCopy = whyNoCopy(step, before.view(), pod, List.of(step.to()));
-        if (noCopy.isPresent()) {
-            return step.but(noCopy.get());
+        Optional<Remedy> closed =
+                replacesWithEmptyMember
+                        ? toPlaceOnlyCopy(before.view(), pod, step.to())
+                        : Optional.empty();
+        if (closed.isPresent()) {
+            return step.after(
+                    closed.get(),
+                    "%s takes no copy now, so the new volume would be on another node. First %s, and ask again."
+                            .formatted(step.to(), closed.get().action()));
         }
         // Without an enforced policy, the step itself says how: by the database's manual.
         boolean saysWhyNot = !replacesWithEmptyMember || before.policy().isEnforced();
@@ -80,11 +87,6 @@ final class MoveAdvice {
     /** Adds the command to a step, with the warnings that the command would print. */
     private static AdviceStep with(AdviceStep step, MoveDecision.Go go, ClusterView view) {
         PodState pod = go.pod();
-        // kube-scheduler may choose any of these nodes, not only that of the step.
-        Optional<String> noCopy = whyNoCopy(step, view, pod, go.to());
-        if (noCopy.isPresent()) {
-            return step.but(noCopy.get());
-        }
         List<String> cautions = new ArrayList<>();
         if (go.deletesData()) {
             cautions.add(
@@ -93,38 +95,48 @@ final class MoveAdvice {
         }
         cautions.addAll(go.cautions());
         go.beforeNewClaims(view)
-                .ifPresent(first -> cautions.add("First %s.".formatted(first.action())));
+                .map(first -> "First %s.".formatted(first.action()))
+                .or(() -> ofClosedNodes(go, view))
+                .ifPresent(cautions::add);
         AdviceStep done = step.by(HoldfastCommand.move(pod.namespace(), pod.name()));
         return cautions.isEmpty() ? done : done.but(String.join(" ", cautions));
     }
 
     /**
-     * Returns a caution if a step starts a member empty, and one of some nodes would not take the
-     * only copy of its new volume. The member's data would then be deleted for no gain.
+     * Returns a caution if kube-scheduler may prefer another node than the step's, which takes no
+     * copy.
      */
-    private static Optional<String> whyNoCopy(
-            AdviceStep step, ClusterView view, PodState pod, List<String> nodes) {
-        if (step.action() != Action.Rebuild) {
-            return Optional.empty();
-        }
-        return DataVolume.allOf(view, pod).stream()
-                .flatMap(data -> Stream.ofNullable(data.volume()))
-                .filter(volume ->
-                        volume.copies() instanceof VolumeState.Copies.Listed listed
-                                && listed.wanted() == 1)
-                .flatMap(volume ->
-                        nodes.stream()
-                                .flatMap(name -> Stream.ofNullable(view.node(name)))
-                                .flatMap(node -> whyNoCopy(view, volume, node).stream()))
-                .findFirst();
+    private static Optional<String> ofClosedNodes(MoveDecision.Go go, ClusterView view) {
+        List<String> closed =
+                go.to().stream()
+                        .filter(node ->
+                                deletesClaims(go)
+                                        && toPlaceOnlyCopy(view, go.pod(), node).isPresent())
+                        .toList();
+        return closed.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "kube-scheduler may also choose %s, where the new volume gets no copy. To rule that out, cordon %s during the move."
+                                .formatted(
+                                        Wording.names(closed),
+                                        closed.size() == 1 ? "that node" : "these nodes"));
     }
 
-    private static Optional<String> whyNoCopy(
-            ClusterView view, VolumeState volume, NodeState node) {
-        return ClosedNodes.beforeCopy(view, volume, node)
-                .map(first ->
-                        "%s takes no copy now, so the new volume would be on another node. First %s, and ask again."
-                                .formatted(node.name(), first.action()));
+    /**
+     * Returns what to do before a node takes the only copy of a new volume like the pod's.
+     * Otherwise that copy goes to another node, and the data is deleted for no gain.
+     */
+    private static Optional<Remedy> toPlaceOnlyCopy(ClusterView view, PodState pod, String name) {
+        return Optional.ofNullable(view.node(name))
+                .flatMap(node ->
+                        DataVolume.allOf(view, pod).stream()
+                                .flatMap(data -> Stream.ofNullable(data.volume()))
+                                .filter(volume ->
+                                        volume.copies() instanceof VolumeState.Copies.Listed listed
+                                                && listed.wanted() == 1)
+                                .flatMap(volume ->
+                                        ClosedNodes.beforeCopy(view, volume, node).stream())
+                                .findFirst());
     }
 
     private static String sentence(MoveDecision.Refused refused) {

@@ -291,23 +291,17 @@ final class NewCopies {
             note = "it is being rebuilt, so wait for it";
             first = Optional.empty();
         }
+        AdviceStep step =
+                new AdviceStep(
+                        AdviceStep.Action.AddCopy, data.mount().claim(), "", node.name(), note);
         return new Option(
                 List.of(
-                        new AdviceStep(
-                                AdviceStep.Action.AddCopy,
-                                data.mount().claim(),
-                                "",
-                                node.name(),
-                                note,
-                                first.flatMap(Remedy::command),
-                                first.map(remedy ->
-                                        "%s takes no copy now. First %s.%s"
-                                                .formatted(
-                                                        node.name(),
-                                                        remedy.action(),
-                                                        remedy.command().isPresent()
-                                                                ? " The command for the disk does not add the copy."
-                                                                : "")))),
+                        first.map(remedy ->
+                                        step.after(
+                                                remedy,
+                                                "%s takes no copy now. First %s."
+                                                        .formatted(node.name(), remedy.action())))
+                                .orElse(step)),
                 List.of(new Change.VolumePut(after)));
     }
 }
