@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -204,18 +205,31 @@ public final class RiskCauses {
      */
     private boolean spreadingHelps(Database database, Loss loss, int places) {
         Map<String, PodState> moving = new LinkedHashMap<>();
-        for (List<PodState> group : groups(database)) {
+        Predicate<PodState> stays =
+                pod ->
+                        pod.node().filter(loss.nodes::contains).isPresent()
+                                && !moving.containsKey(pod.name());
+        List<List<PodState>> groups = groups(database);
+        for (List<PodState> group : groups) {
             // Groups may overlap, so an earlier one may have moved some of these members.
             group.stream()
-                    .filter(pod ->
-                            pod.node().filter(loss.nodes::contains).isPresent()
-                                    && !moving.containsKey(pod.name()))
+                    .filter(stays)
                     .skip(Math.ceilDiv(group.size(), places))
                     .toList()
                     .forEach(pod -> moving.put(pod.name(), pod));
         }
-        return loss.isSurvivedWith(
-                database, refuge -> moving.values().stream().flatMap(pod -> moved(pod, refuge)));
+        // A move for one group may leave another with more than its share in the other places.
+        boolean crowds =
+                groups.stream()
+                        .filter(group ->
+                                group.stream().anyMatch(pod -> moving.containsKey(pod.name())))
+                        .anyMatch(group ->
+                                group.stream().filter(stays.negate()).count()
+                                        > (places - 1L) * Math.ceilDiv(group.size(), places));
+        return !crowds
+                && loss.isSurvivedWith(
+                        database,
+                        refuge -> moving.values().stream().flatMap(pod -> moved(pod, refuge)));
     }
 
     /** Returns the replica groups that the policy and the reports name, the smallest first. */

@@ -19,6 +19,7 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
 import dev.holdfast.view.Rollout;
+import dev.holdfast.view.Software;
 import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
@@ -81,7 +82,6 @@ final class PlannedResize {
                     WhatIf.scaled(
                             restarted(scaled, statefulSet), statefulSet, statefulSet.replicas());
         }
-        updates.finish();
         for (Rollout rollout : scope.rollouts()) {
             scaled = rolledOut(scaled, rollout);
         }
@@ -335,13 +335,22 @@ final class PlannedResize {
     }
 
     /**
+     * Compares two pod templates. The stored one may lack the containers' settings, which the
+     * service does not read.
+     */
+    private static boolean isSame(PodState now, PodState applied) {
+        return now.equals(applied)
+                || now.equals(applied.with(pod -> pod.software = Software.UNREAD));
+    }
+
+    /**
      * Makes all pods of a StatefulSet Pending if its template changes, since each is recreated and
      * must find a node again.
      */
     private ClusterView restarted(ClusterView view, StatefulSetState statefulSet) {
         @Nullable StatefulSetState now =
                 situation.view().owner(statefulSet.namespace(), statefulSet.name());
-        if (now == null || PlannedUpdate.hasSameTemplate(now, statefulSet)) {
+        if (now == null || isSame(now.template(), statefulSet.template())) {
             return view;
         }
         ClusterView restarted = view;

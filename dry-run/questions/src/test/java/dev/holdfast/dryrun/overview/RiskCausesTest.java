@@ -237,6 +237,21 @@ final class RiskCausesTest {
     }
 
     @Test
+    void aSpreadThatCrowdsAnotherGroupIsNoHelp() {
+        SmallCluster cluster =
+                new SmallCluster()
+                        .enforce(
+                                "replication: {by: Any, factor: 2}, quorum: {read: One, write: One}, survive: [{lose: {zone: 1}, after: Now}]")
+                        .nodes("a1", "a2", "b1")
+                        .db("db-0@a1", "db-1@a2", "db-2@b1")
+                        .report(
+                                "r",
+                                "{observedAt: '2026-01-01T00:00:00Z', groups: [{name: g, members: [db-0, db-1]}, {name: h, members: [db-0, db-2]}, {name: i, members: [db-1, db-2]}], members: [{pod: db-0, uid: db-0, current: true}, {pod: db-1, uid: db-1, current: true}, {pod: db-2, uid: db-2, current: true}]}");
+
+        assertThat(cause(cluster)).isEqualTo(RiskCause.TWO_ZONES);
+    }
+
+    @Test
     void aSecondRoleDoesNotSplitTheGroupOfTheFirst() {
         String goal = "survive: [{lose: {zone: 1}, after: Now}]";
         SmallCluster cluster =
