@@ -96,8 +96,8 @@ final class MoveAdvice {
         cautions.addAll(go.cautions());
         go.beforeNewClaims(view)
                 .map(first -> "First %s.".formatted(first.action()))
-                .or(() -> ofClosedNodes(go, view))
                 .ifPresent(cautions::add);
+        ofClosedNodes(go, view).ifPresent(cautions::add);
         AdviceStep done = step.by(HoldfastCommand.move(pod.namespace(), pod.name()));
         return cautions.isEmpty() ? done : done.but(String.join(" ", cautions));
     }
