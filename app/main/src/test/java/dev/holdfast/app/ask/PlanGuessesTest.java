@@ -3,9 +3,14 @@ package dev.holdfast.app.ask;
 import static dev.holdfast.app.ask.PlannedCluster.said;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.policy.GeneratedState;
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.policy.document.Documents;
+import dev.holdfast.policy.document.GeneratedMetadata;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,19 +118,28 @@ final class PlanGuessesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "Enforce, Warn, 2 Unknown: db/store has no replicas",
-        "Enforce, Enforce, 0 Yes",
-        "Warn, Warn, 0 Yes"
+        "true, Warn, 2 Unknown: db/store has no replicas",
+        "true, enforce, 0 Yes",
+        "false, Warn, 0 Yes"
     })
-    void aManifestMayEndTheProtectionOfItsNamespaceFirst(
-            String stored, String applied, String answer) {
+    void aManifestMayEndAGeneratedPolicyFirst(boolean generated, String label, String answer) {
+        String store = STORE.formatted("", 1);
+        String policy = POLICY.formatted("Enforce", 5);
+        String digest =
+                GeneratedMetadata.annotations(
+                                Documents.decoded(Documents.yaml(policy)),
+                                new GeneratedState(
+                                        "", "", List.of(), Optional.empty(), List.of(), List.of()))
+                        .get(WellKnown.SPEC_DIGEST);
+        String marks =
+                "labels: {holdfast.dev/generated: '%s'}, annotations: {holdfast.dev/spec-digest: '%s'}, namespace:"
+                        .formatted(generated, digest);
+        addStore(store);
+        cluster.add(policy.replace("namespace:", marks));
         String namespace =
                 "{apiVersion: v1, kind: Namespace, metadata: {name: db, labels: {holdfast.dev/protect: %s}}}";
-        String store = STORE.formatted("", 1);
-        addStore(store);
-        cluster.add(POLICY.formatted("Enforce", 5)).add(namespace.formatted(stored));
 
-        assertThat(said(cluster.apply(namespace.formatted(applied), withoutReplicas(store))))
+        assertThat(said(cluster.apply(namespace.formatted(label), withoutReplicas(store))))
                 .startsWith(answer);
     }
 
@@ -182,6 +196,7 @@ final class PlanGuessesTest {
                         .toArray(String[]::new);
 
         assertThat(said(cluster.apply(sets))).startsWith(answer);
+        assertThat(said(cluster.applyToDump(sets))).startsWith(answer);
     }
 
     /** Adds a database of six members in three StatefulSets, and returns their manifests. */
@@ -198,7 +213,10 @@ final class PlanGuessesTest {
             sets.add(
                     STORE.formatted("", 1)
                             .replace("name: store", "name: " + zones)
-                            .replace("replicas: 5", "replicas: 2"));
+                            .replace("replicas: 5", "replicas: 2")
+                            .replace(
+                                    "name: main,",
+                                    "name: main, env: [{name: LEVEL, value: info}],"));
             cluster.add(sets.getLast());
             addMembers(zones, zones);
         }

@@ -82,6 +82,7 @@ final class PlannedResize {
                     WhatIf.scaled(
                             restarted(scaled, statefulSet), statefulSet, statefulSet.replicas());
         }
+        updates.finish();
         for (Rollout rollout : scope.rollouts()) {
             scaled = rolledOut(scaled, rollout);
         }

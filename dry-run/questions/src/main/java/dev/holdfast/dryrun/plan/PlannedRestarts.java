@@ -1,5 +1,6 @@
 package dev.holdfast.dryrun.plan;
 
+import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.status.Wording;
@@ -62,17 +63,18 @@ final class PlannedRestarts {
     /**
      * Checks one StatefulSet's {@code maxUnavailable}.
      *
-     * @param changed whether its template is known to differ from the stored one
+     * @param changed whether its pods are certain to restart, so that it counts in {@link
+     *     #checkTogether}
      */
     void check(StatefulSetState set, ListedFact.SetUpdate strategy, boolean changed) {
         Update update = new Update(set, strategy.partition(), strategy.atOnceOf(set.replicas()));
-        // The view lacks most fields of a template, so any manifest may restart the pods.
-        if (update.atOnce > 1 || (update.atOnce == 1 && changed)) {
+        if (changed && update.atOnce > 0) {
             updates.add(update);
         }
+        // The view lacks most fields of a template, so any manifest may restart the pods.
         if (update.atOnce > 1) {
             Restart restart = restart(update);
-            if (restart.atOnce > 1 && !survives(List.of(restart))) {
+            if (restart.atOnce > 1 && !survives(List.of(restart), EvictionAnswer::allowed)) {
                 // No certain no: an older Kubernetes ignores the field.
                 objections.doubt(
                         "the update of %s may stop %d members at once, which may not be safe"
@@ -104,17 +106,26 @@ final class PlannedRestarts {
         for (List<Restart> sharing :
                 byGroup.values().stream().filter(some -> some.size() > 1).distinct().toList()) {
             List<Restart> harmless =
-                    sharing.stream().filter(one -> survives(List.of(one))).toList();
-            if (harmless.size() > 1 && !survives(harmless)) {
+                    sharing.stream()
+                            // One with too many members to try must not pass for harmful.
+                            .filter(one ->
+                                    one.members.size() > MOST_SETS
+                                            || survives(List.of(one), PlannedRestarts::isHarmless))
+                            .toList();
+            if (harmless.size() > 1 && !survives(harmless, PlannedRestarts::isHarmless)) {
                 objections.doubt(
                         "the updates of %s may stop members of one database at once, which may not be safe"
                                 .formatted(
                                         Wording.names(
                                                 harmless.stream().map(Restart::set).toList())),
                         ToDo.of(
-                                "apply one of these StatefulSets at a time, and wait until its pods are Ready"));
+                                "update one of these StatefulSets at a time, or first apply an enforced policy by itself; it makes their restarts take turns"));
             }
         }
+    }
+
+    private static boolean isHarmless(EvictionAnswer answer) {
+        return answer.allowed() && answer.outages().isEmpty();
     }
 
     private Restart restart(Update update) {
@@ -129,8 +140,8 @@ final class PlannedRestarts {
         return new Restart(set.key(), members, Math.min(update.atOnce, members.size()));
     }
 
-    /** Whether each choice of members that these restarts stop together may go. */
-    private boolean survives(List<Restart> restarts) {
+    /** Whether each choice of members that these restarts stop together passes a test. */
+    private boolean survives(List<Restart> restarts, Predicate<EvictionAnswer> passes) {
         List<PodState> members = restarts.stream().flatMap(one -> one.members.stream()).toList();
         if (members.stream().allMatch(isGuarded)) {
             return true;
@@ -145,7 +156,7 @@ final class PlannedRestarts {
                         .mapToObj(restarts.get(i).members::get)
                         .forEach(down::add);
             }
-            if (!Eviction.together(judged.get(), down, now).allowed()) {
+            if (!passes.test(Eviction.together(judged.get(), down, now))) {
                 return false;
             }
             if (!advance(chosen, restarts)) {

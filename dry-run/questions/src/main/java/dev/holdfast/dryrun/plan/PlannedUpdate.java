@@ -11,10 +11,8 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
-import dev.holdfast.view.Software;
 import dev.holdfast.view.StatefulSetState;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -72,19 +70,14 @@ final class PlannedUpdate {
         if (update.keepsCount() && stored.replicas() == set.replicas() && set.replicas() != 1) {
             checkCount(set);
         }
-        restarts.check(set, update, !hasSameTemplate(stored, set));
+        // Other fields may differ only because a dump lacks them.
+        boolean newImage = !stored.template().software().mayComeFrom(set.template().software());
+        restarts.check(set, update, newImage);
     }
 
     /** Checks what the StatefulSets do together. Call it after {@link #check} of each. */
     void finish() {
         restarts.checkTogether();
-    }
-
-    /** The stored template may lack the containers' settings, which the service does not read. */
-    static boolean hasSameTemplate(StatefulSetState stored, StatefulSetState set) {
-        return stored.template().equals(set.template())
-                || stored.template()
-                        .equals(set.template().with(pod -> pod.software = Software.UNREAD));
     }
 
     /**
@@ -124,14 +117,14 @@ final class PlannedUpdate {
      */
     private boolean isGuarded(PodState pod) {
         List<PolicyMembers> stored = Eviction.enforcing(situation.view(), pod);
-        return !endsProtection(pod.namespace())
-                && Eviction.enforcing(applied, pod).stream()
-                        .anyMatch(after ->
-                                stored.stream()
-                                        .anyMatch(before ->
-                                                before.policy()
-                                                        .spec()
-                                                        .equals(after.policy().spec())));
+        return Eviction.enforcing(applied, pod).stream()
+                .filter(after ->
+                        after.policy().generatedState().isEmpty()
+                                || !endsProtection(pod.namespace()))
+                .anyMatch(after ->
+                        stored.stream()
+                                .anyMatch(before ->
+                                        before.policy().spec().equals(after.policy().spec())));
     }
 
     /**
@@ -139,16 +132,12 @@ final class PlannedUpdate {
      * into warnings.
      */
     private boolean endsProtection(String namespace) {
-        Optional<String> label = protection(applied, namespace);
-        return label.filter(value -> !value.equals(Enforcement.Enforce.name())).isPresent()
-                && !label.equals(protection(situation.view(), namespace));
-    }
-
-    private static Optional<String> protection(ClusterView view, String namespace) {
-        return view.listed()
+        return applied.listed()
                 .about(ListedFact.NamespaceLabels.class, namespace)
                 .findFirst()
-                .map(its -> its.labels().get(WellKnown.PROTECT));
+                .map(its -> its.labels().get(WellKnown.PROTECT))
+                .filter(value -> !value.equalsIgnoreCase(Enforcement.Enforce.name()))
+                .isPresent();
     }
 
     /** Returns the view with the policies that presets add. */
