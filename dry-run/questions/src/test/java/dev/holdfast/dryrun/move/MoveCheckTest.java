@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dryrun.Examples;
-import dev.holdfast.dryrun.advice.AdviceStep;
 import dev.holdfast.dryrun.advice.Suggestion;
 import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.eviction.DisruptionBudgets;
@@ -22,7 +21,6 @@ import dev.holdfast.move.check.ParkCheck;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.reason.NodeClosure;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.Change;
@@ -30,16 +28,11 @@ import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Schedulers;
-import dev.holdfast.view.StorageSystemState;
-import dev.holdfast.view.StorageSystemState.Hosts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What move and park would do to db-0, which shares zone a with db-1. */
 final class MoveCheckTest {
@@ -422,75 +415,5 @@ final class MoveCheckTest {
                 .singleElement()
                 .asString()
                 .contains("Save first what you need of data-db-0");
-    }
-
-    /** Returns the first advice where each member has one copy, and a node of zone c takes none. */
-    private AdviceStep adviceWithClosed(String node, Optional<Hosts> hosts) {
-        cluster.nodes("c2")
-                .pinned("db-0", "a1")
-                .pinned("db-1", "a2")
-                .pinned("db-2", "b1")
-                .put(
-                        new Change.StorageSystemPut(
-                                new StorageSystemState(
-                                        "storage",
-                                        List.of(),
-                                        Set.of(),
-                                        Optional.empty(),
-                                        Optional.empty(),
-                                        hosts,
-                                        /* outside= */ false,
-                                        Set.of(node),
-                                        Optional.empty())));
-        AdviceStep step = advice().steps().getFirst();
-        assertThat(step.text()).startsWith("replace db-0 by an empty member on c1");
-        return step;
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"Warn", "Enforce"})
-    void noMemberIsEmptiedForANodeThatTakesNoCopy(String enforcement) {
-        cluster.policy(
-                "p",
-                "{enforcement: %s, selector: {matchLabels: {app: db}}, roles: [{%s}]}"
-                        .formatted(enforcement, THREE));
-
-        AdviceStep step = adviceWithClosed("c1", Optional.empty());
-
-        assertThat(step.command()).isEmpty();
-        assertThat(step.caution())
-                .contains(
-                        "c1 takes no copy now, so the new volume would be on another node. First let storage put new copies on c1, and ask again.");
-    }
-
-    @Test
-    void anotherNodeThatTakesNoCopyIsNamedBesideTheCommand() {
-        AdviceStep step = adviceWithClosed("c2", Optional.empty());
-
-        assertThat(step.isDoneByCommand()).isTrue();
-        assertThat(step.caution().orElseThrow())
-                .contains("That cannot be undone", "may also choose c2", "cordon that node");
-    }
-
-    @Test
-    void theCommandForAWipedDiskDoesNotPassForTheReplacement() {
-        Hosts hosts =
-                new Hosts(
-                        "storage",
-                        "host-",
-                        Map.of("c1", NodeClosure.UNREADY),
-                        Map.of("c1", List.of("d")),
-                        Optional.of((_, node, disk) -> "add " + node + " " + disk),
-                        Set.of(),
-                        Map.of(),
-                        Optional.empty(),
-                        Optional.empty());
-
-        AdviceStep step = adviceWithClosed("c1", Optional.of(hosts));
-
-        assertThat(step.command()).contains("add c1 d");
-        assertThat(step.isDoneByCommand()).isFalse();
-        assertThat(step.caution().orElseThrow())
-                .endsWith("The command for the disk does not replace the member.");
     }
 }

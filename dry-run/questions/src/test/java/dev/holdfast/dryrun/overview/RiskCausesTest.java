@@ -27,6 +27,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Without the cause that is named, a database survives a loss that it did not survive. */
 final class RiskCausesTest {
     private static final String ZONES = "abcde";
+    private static final String REPORT =
+            "{observedAt: '2026-01-01T00:00:00Z', groups: [%s], members: [{pod: db-0, uid: db-0, current: true}, {pod: db-1, uid: db-1, current: true}, {pod: db-2, uid: db-2, current: true}]}";
 
     /** A member. Its node is empty if it does not run. */
     private record Pod(String node, List<String> copies) {}
@@ -229,9 +231,7 @@ final class RiskCausesTest {
                                 "replication: {factor: 3}, survive: [{lose: {zone: 1}, after: Now}]")
                         .nodes("a1", "a2", "b1")
                         .db("db-0@a1", "db-1@a2", "db-2@b1")
-                        .report(
-                                "r",
-                                "{observedAt: '2026-01-01T00:00:00Z', groups: [{name: g, members: [db-0, db-1, db-2]}], members: [{pod: db-0, uid: db-0, current: true}, {pod: db-1, uid: db-1, current: true}, {pod: db-2, uid: db-2, current: true}]}");
+                        .report("r", REPORT.formatted("{name: g, members: [db-0, db-1, db-2]}"));
 
         assertThat(cause(cluster)).isEqualTo(RiskCause.TWO_ZONES);
     }
@@ -246,7 +246,8 @@ final class RiskCausesTest {
                         .db("db-0@a1", "db-1@a2", "db-2@b1")
                         .report(
                                 "r",
-                                "{observedAt: '2026-01-01T00:00:00Z', groups: [{name: g, members: [db-0, db-1]}, {name: h, members: [db-0, db-2]}, {name: i, members: [db-1, db-2]}], members: [{pod: db-0, uid: db-0, current: true}, {pod: db-1, uid: db-1, current: true}, {pod: db-2, uid: db-2, current: true}]}");
+                                REPORT.formatted(
+                                        "{name: g, members: [db-0, db-1]}, {name: h, members: [db-0, db-2]}, {name: i, members: [db-1, db-2]}"));
 
         assertThat(cause(cluster)).isEqualTo(RiskCause.TWO_ZONES);
     }
