@@ -199,6 +199,24 @@ final class PlanGuessesTest {
         assertThat(said(cluster.applyToDump(sets))).startsWith(answer);
     }
 
+    @ParameterizedTest
+    @CsvSource({"Warn, true", "Enforce, false"})
+    void restartsThatAreNotCheckedTogetherAreAnAssumption(String enforcement, boolean named) {
+        String[] sets =
+                addThreeSets(enforcement, 4).stream()
+                        .map(set -> set.replace("value: info", "value: debug"))
+                        .toArray(String[]::new);
+
+        String answer = said(cluster.apply(sets));
+
+        assertThat(answer).startsWith("0 Yes");
+        assertThat(
+                        answer.contains(
+                                "db/ab, db/cd, db/ef do not restart their pods at the same time"))
+                .as(answer)
+                .isEqualTo(named);
+    }
+
     /** Adds a database of six members in three StatefulSets, and returns their manifests. */
     private List<String> addThreeSets(String enforcement, int quorum) {
         cluster.add(

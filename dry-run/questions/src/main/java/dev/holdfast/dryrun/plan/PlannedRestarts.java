@@ -36,10 +36,10 @@ final class PlannedRestarts {
     private final StepLimit stepLimit;
     private final List<Update> updates = new ArrayList<>();
 
-    private record Update(StatefulSetState set, int partition, int atOnce) {}
+    private record Update(StatefulSetState set, int partition, int atOnce, boolean newImage) {}
 
     /** The members that an update restarts, and how many of them at a time. */
-    private record Restart(String set, List<PodState> members, int atOnce) {}
+    private record Restart(String set, List<PodState> members, int atOnce, boolean newImage) {}
 
     /**
      * Prepares the checks of one plan.
@@ -63,12 +63,12 @@ final class PlannedRestarts {
     /**
      * Checks one StatefulSet's {@code maxUnavailable}.
      *
-     * @param changed whether its pods are certain to restart, so that it counts in {@link
-     *     #checkTogether}
+     * @param newImage whether its template has a new image, so that its pods are certain to restart
      */
-    void check(StatefulSetState set, ListedFact.SetUpdate strategy, boolean changed) {
-        Update update = new Update(set, strategy.partition(), strategy.atOnceOf(set.replicas()));
-        if (changed && update.atOnce > 0) {
+    void check(StatefulSetState set, ListedFact.SetUpdate strategy, boolean newImage) {
+        Update update =
+                new Update(set, strategy.partition(), strategy.atOnceOf(set.replicas()), newImage);
+        if (update.atOnce > 0) {
             updates.add(update);
         }
         // The view lacks most fields of a template, so any manifest may restart the pods.
@@ -84,10 +84,7 @@ final class PlannedRestarts {
         }
     }
 
-    /**
-     * Checks the StatefulSets that share a replica group. One whose update is harmful by itself is
-     * left out, since it does not help to apply that one later.
-     */
+    /** Checks the StatefulSets that share a replica group. */
     void checkTogether() {
         if (updates.size() < 2) {
             return;
@@ -103,25 +100,42 @@ final class PlannedRestarts {
                     .forEach(group ->
                             byGroup.computeIfAbsent(group, _ -> new ArrayList<>()).add(restart));
         }
-        for (List<Restart> sharing :
-                byGroup.values().stream().filter(some -> some.size() > 1).distinct().toList()) {
-            List<Restart> harmless =
-                    sharing.stream()
-                            // One with too many members to try must not pass for harmful.
-                            .filter(one ->
-                                    one.members.size() > MOST_SETS
-                                            || survives(List.of(one), PlannedRestarts::isHarmless))
-                            .toList();
-            if (harmless.size() > 1 && !survives(harmless, PlannedRestarts::isHarmless)) {
-                objections.doubt(
-                        "the updates of %s may stop members of one database at once, which may not be safe"
-                                .formatted(
-                                        Wording.names(
-                                                harmless.stream().map(Restart::set).toList())),
-                        ToDo.of(
-                                "update one of these StatefulSets at a time, or first apply an enforced policy by itself; it makes their restarts take turns"));
-            }
+        byGroup.values().stream()
+                .filter(some -> some.size() > 1)
+                .distinct()
+                .forEach(this::checkTogether);
+    }
+
+    /**
+     * One whose update is harmful by itself is left out, since it does not help to apply it later.
+     */
+    private void checkTogether(List<Restart> sharing) {
+        if (sharing.stream().flatMap(one -> one.members.stream()).allMatch(isGuarded)) {
+            return;
         }
+        List<Restart> harmless =
+                sharing.stream()
+                        .filter(Restart::newImage)
+                        // One with too many members to try must not pass for harmful.
+                        .filter(one ->
+                                one.members.size() > MOST_SETS
+                                        || survives(List.of(one), PlannedRestarts::isHarmless))
+                        .toList();
+        if (harmless.size() > 1 && !survives(harmless, PlannedRestarts::isHarmless)) {
+            objections.doubt(
+                    "the updates of %s may stop members of one database at once, which may not be safe"
+                            .formatted(names(harmless)),
+                    ToDo.of(
+                            "update one of these StatefulSets at a time, or first apply an enforced policy by itself; it makes their restarts take turns"));
+        } else if (!sharing.stream().allMatch(Restart::newImage)) {
+            objections.assume(
+                    "%s do not restart their pods at the same time. They hold the same data."
+                            .formatted(names(sharing)));
+        }
+    }
+
+    private static String names(List<Restart> restarts) {
+        return Wording.names(restarts.stream().map(Restart::set).toList());
     }
 
     private static boolean isHarmless(EvictionAnswer answer) {
@@ -137,7 +151,8 @@ final class PlannedRestarts {
                         .flatMap(Stream::ofNullable)
                         .filter(pod -> pod.node().isPresent() && !view.policiesOf(pod).isEmpty())
                         .toList();
-        return new Restart(set.key(), members, Math.min(update.atOnce, members.size()));
+        return new Restart(
+                set.key(), members, Math.min(update.atOnce, members.size()), update.newImage);
     }
 
     /** Whether each choice of members that these restarts stop together passes a test. */
