@@ -1071,6 +1071,46 @@
       namespace: "holdfast"
       path: "/key/admission/pods"
       port: 443
+  failurePolicy: "Ignore"
+  matchConditions:
+  - expression: "[has(object.metadata.labels) ? object.metadata.labels : {}].exists(l,\
+      \ (has(object.metadata.ownerReferences) && object.metadata.ownerReferences.exists(o,\
+      \ o.kind in ['Job'])) && has(object.spec.volumes) && object.spec.volumes.exists(v,\
+      \ has(v.persistentVolumeClaim) || has(v.ephemeral)) && 'cnpg.io/cluster' in\
+      \ l || 'app' in l && l['app'] in ['rook-ceph-mon'] && 'mon_canary' in l)"
+    name: "chooses-a-members-place"
+  matchPolicy: "Equivalent"
+  name: "known-initializers.holdfast.dev"
+  namespaceSelector:
+    matchExpressions:
+    - key: "kubernetes.io/metadata.name"
+      operator: "In"
+      values:
+      - "logs"
+      - "shop"
+  objectSelector: {}
+  reinvocationPolicy: "IfNeeded"
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "v1"
+    operations:
+    - "CREATE"
+    resources:
+    - "pods"
+    scope: "*"
+  sideEffects: "None"
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
+      path: "/key/admission/pods"
+      port: 443
   failurePolicy: "Fail"
   matchPolicy: "Equivalent"
   name: "pg.shop.pods.holdfast.dev"

@@ -5,6 +5,7 @@ import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.replica.PodLocality;
 import dev.holdfast.scheduling.Descheduling;
+import dev.holdfast.scheduling.NodeRemoval;
 import dev.holdfast.scheduling.RoomBesideCopies;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
@@ -18,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses the evictions by which other controllers would fight Holdfast's placement, although the
- * data is safe: see {@link Descheduling} and {@link RoomBesideCopies}. It is asked before the
- * {@link Guard}, so that a refused eviction leaves no entry in a ledger. A method may block while
- * it lists the pods of a few nodes.
+ * data is safe: see {@link Descheduling}, {@link RoomBesideCopies} and {@link NodeRemoval}. It is
+ * asked before the {@link Guard}, so that a refused eviction leaves no entry in a ledger. A method
+ * may block while it lists the pods of a few nodes.
  *
  * @param refuseDescheduling whether the descheduler is also refused pods under {@code Warn} and
  *     {@code Preferred}
@@ -55,13 +56,22 @@ public record ControllerEvictions(
      * Returns why a member of an enforced policy must stay on a node that an autoscaler empties.
      */
     public Optional<Reason> againstAutoscaler(ClusterView view, PodState pod) throws IOException {
-        boolean drained =
-                pod.node().map(view::node).filter(NodeState::isDrainedByAutoscaler).isPresent();
-        if (!drained || isFreeToGo(pod) || Eviction.enforcing(view, pod).isEmpty()) {
+        @Nullable NodeState node =
+                pod.node().map(view::node).filter(NodeState::isDrainedByAutoscaler).orElse(null);
+        if (node == null || isFreeToGo(pod) || Eviction.enforcing(view, pod).isEmpty()) {
             return Optional.empty();
         }
         @Nullable RoomBesideCopies room = RoomBesideCopies.of(view, pod).orElse(null);
-        return room == null ? Optional.empty() : room.objection(pods.onEach(room.nodesToList()));
+        Optional<Reason> stranded =
+                room == null ? Optional.empty() : room.objection(pods.onEach(room.nodesToList()));
+        // Karpenter would wait without end for a node that is kept.
+        if (stranded.isPresent() || !node.isChosenByClusterAutoscaler()) {
+            return stranded;
+        }
+        @Nullable NodeRemoval removal = NodeRemoval.of(view, pod, clock.instant()).orElse(null);
+        return removal == null || pods.haveRoomFor(removal)
+                ? Optional.empty()
+                : Optional.of(removal.refusal());
     }
 
     private boolean isFreeToGo(PodState pod) {

@@ -332,9 +332,11 @@ final class LatestView {
     List<PodState> groupsOf(PodState pod) {
         List<PodState> others = new ArrayList<>();
         for (PolicyMembers policy : policies()) {
-            for (RoleMembers role : policy.roles()) {
-                // An initializer has no role of its own.
-                if (role.matches(pod) || role.role().initializers().isPresent()) {
+            // An initializer has no role of its own.
+            List<Integer> initialized = policy.rolesInitializedBy(pod);
+            for (int i = 0; i < policy.roles().size(); i++) {
+                RoleMembers role = policy.roles().get(i);
+                if (role.matches(pod) || initialized.contains(i)) {
                     role.groupsOf(pod).forEach(group -> others.addAll(role.membersOf(group)));
                 }
             }

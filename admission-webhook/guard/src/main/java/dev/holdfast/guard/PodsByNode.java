@@ -1,6 +1,7 @@
 package dev.holdfast.guard;
 
 import dev.holdfast.fit.Occupant;
+import dev.holdfast.scheduling.NodeRemoval;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -22,5 +23,15 @@ public interface PodsByNode {
             pods.put(node, on(node));
         }
         return pods;
+    }
+
+    /** Lists the pods of one target after the other, until the member fits on one. */
+    default boolean haveRoomFor(NodeRemoval removal) throws IOException {
+        for (String target : removal.targets()) {
+            if (removal.fits(target, on(target))) {
+                return true;
+            }
+        }
+        return false;
     }
 }

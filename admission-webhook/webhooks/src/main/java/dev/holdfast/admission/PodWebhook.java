@@ -5,6 +5,7 @@ import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.KnownInitializer;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.PolicyWait;
@@ -142,8 +143,8 @@ public final class PodWebhook {
     }
 
     /**
-     * A pod that fills a member's claim is placed like the member, because its node decides where
-     * the volume is made.
+     * A pod that fills a member's claim, or finds its node, is placed like the member. It waits for
+     * Holdfast's scheduler only if an enforced policy names it in {@code initializers}.
      */
     private List<PodEdit> initializerEdits(
             ClusterView view, List<PolicyMembers> policies, PodState pod, EditScope scope) {
@@ -154,7 +155,11 @@ public final class PodWebhook {
                         ? SpreadConstraints.ofInitializer(
                                 view.topology(policy.policy()), policy, pod)
                         : Map.of();
-        boolean enforced = policies.stream().anyMatch(PolicyMembers::isEnforced);
+        boolean enforced =
+                !KnownInitializer.isCanary(pod)
+                        && policies.stream()
+                                .anyMatch(
+                                        each -> each.isEnforced() && each.namesAsInitializer(pod));
         return List.of(
                 PodEdits.schedulerName(current, pod, enforced),
                 PodEdits.memberResource(current, enforced),

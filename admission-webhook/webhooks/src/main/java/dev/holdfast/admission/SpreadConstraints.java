@@ -1,5 +1,6 @@
 package dev.holdfast.admission;
 
+import dev.holdfast.placement.member.OutgoingPods;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.Replication;
@@ -9,17 +10,20 @@ import dev.holdfast.policy.WellKnown;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.KnownInitializer;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
-import dev.holdfast.view.RoleMembers;
 import dev.holdfast.view.Topology;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -38,8 +42,8 @@ final class SpreadConstraints {
      */
     private static final int MIN_DOMAINS = 1_000_000;
 
-    /** Limits the size of a selector that lists StatefulSet ordinals. */
-    private static final int MAX_ORDINALS = 100;
+    /** Limits the size of a selector that lists StatefulSet ordinals or template hashes. */
+    private static final int MAX_VALUES = 100;
 
     private static final String WHEN_UNSATISFIABLE = "whenUnsatisfiable";
     private static final String TEMPLATE_HASH = "pod-template-hash";
@@ -68,6 +72,9 @@ final class SpreadConstraints {
     private final Map<String, ObjectNode> byKey = new LinkedHashMap<>();
     private final List<LabelSelector.Requirement> leftOut = new ArrayList<>();
 
+    /** What only the soft constraints leave out. A hard one counts all running pods. */
+    private final List<LabelSelector.Requirement> oldPods = new ArrayList<>();
+
     private SpreadConstraints(Topology topology, PolicyMembers policy, PodState pod) {
         this.topology = topology;
         this.policy = policy;
@@ -92,6 +99,7 @@ final class SpreadConstraints {
         if (VolumeInUse.tiesReplicas(view, pod)) {
             constraints.leaveOutReplicas();
         }
+        constraints.leaveOutOldPods();
         for (int index : policy.rolesOf(pod)) {
             constraints.add(policy.roles().get(index).role(), policy.enforcesAny(List.of(index)));
         }
@@ -174,10 +182,8 @@ final class SpreadConstraints {
     static Map<String, ObjectNode> ofInitializer(
             Topology topology, PolicyMembers policy, PodState pod) {
         SpreadConstraints constraints = new SpreadConstraints(topology, policy, pod);
-        for (RoleMembers members : policy.roles()) {
-            if (members.role().initializers().filter(it -> it.matches(pod.labels())).isPresent()) {
-                constraints.add(members.role(), false);
-            }
+        for (int index : policy.rolesInitializedBy(pod)) {
+            constraints.add(policy.roles().get(index).role(), false);
         }
         return constraints.byKey;
     }
@@ -200,7 +206,48 @@ final class SpreadConstraints {
                 .ifPresent(peers -> role.spread().forEach(spread -> add(spread, peers, enforced)));
     }
 
-    private void add(Spread spread, ObjectNode peerSelector, boolean enforced) {
+    /**
+     * Keeps the old pods of a rolling update out of the soft constraints, which would otherwise
+     * outvote the extender's scores.
+     *
+     * <p>If the pod's own Deployment is rolling, other Deployments may follow in a moment. So their
+     * Ready pods are left out, too. The extender knows those, and the constraints are needed for
+     * the new pods that it has not seen on their nodes yet.
+     */
+    private void leaveOutOldPods() {
+        if (pod.deployment().isEmpty()) {
+            return;
+        }
+        List<PodState> others = policy.groupMatesOf(pod);
+        // The newest member stands for the time, so that a second call gives the same patch.
+        long now = others.stream().mapToLong(PodState::created).max().orElse(0);
+        Set<String> outgoing = OutgoingPods.among(others, pod, now);
+        boolean rolling =
+                others.stream()
+                        .anyMatch(other ->
+                                outgoing.contains(other.name())
+                                        && other.deployment().equals(pod.deployment()));
+        List<String> hashes =
+                others.stream()
+                        .filter(other ->
+                                outgoing.contains(other.name()) || (rolling && other.ready()))
+                        .sorted(
+                                Comparator.comparing((PodState other) ->
+                                                !outgoing.contains(other.name()))
+                                        .thenComparing(PodState::name))
+                        .flatMap(other -> Stream.ofNullable(other.labels().get(TEMPLATE_HASH)))
+                        .filter(hash -> !hash.equals(pod.labels().get(TEMPLATE_HASH)))
+                        .distinct()
+                        .limit(MAX_VALUES)
+                        .toList();
+        if (!hashes.isEmpty()) {
+            oldPods.add(
+                    new LabelSelector.Requirement(
+                            TEMPLATE_HASH, LabelSelector.Operator.NotIn, hashes));
+        }
+    }
+
+    private void add(Spread spread, LabelSelector peers, boolean enforced) {
         List<Domain> domains = policy.policy().spec().domains();
         int index = policy.policy().spec().domainIndex(spread.domain()).orElse(-1);
         // kube-scheduler refuses nodes without the label of a constraint, or does not score them.
@@ -217,12 +264,16 @@ final class SpreadConstraints {
         if (other != null && (!hard || isHard(other))) {
             return;
         }
+        List<LabelSelector.Requirement> expressions = new ArrayList<>(peers.matchExpressions());
+        if (!hard) {
+            expressions.addAll(oldPods);
+        }
         ObjectNode constraint =
                 constraint(
                         domain,
                         spread.mode() == Spread.Mode.Auto ? 1 : spread.max(),
                         hard,
-                        peerSelector);
+                        selector(new TreeMap<>(peers.matchLabels()), expressions));
         // Members count where they are, also on nodes that this pod may not use.
         constraint.put("nodeAffinityPolicy", "Ignore");
         if (hard) {
@@ -245,7 +296,11 @@ final class SpreadConstraints {
      * Returns a label selector for the members that hold the same data as the pod, or empty if
      * labels cannot select them.
      */
-    private Optional<ObjectNode> peerSelector(Role role) {
+    private Optional<LabelSelector> peerSelector(Role role) {
+        // Canaries are scheduled together, and only kube-scheduler knows where it has just put one.
+        if (KnownInitializer.isCanary(pod)) {
+            return Optional.of(new LabelSelector(KnownInitializer.ROOK_CANARY.common(), List.of()));
+        }
         Map<String, String> labels = new TreeMap<>();
         List<LabelSelector.Requirement> expressions = new ArrayList<>(leftOut);
         role.selector()
@@ -277,7 +332,7 @@ final class SpreadConstraints {
                     new LabelSelector.Requirement(
                             WellKnown.POD_INDEX, LabelSelector.Operator.In, ordinals));
         }
-        return Optional.of(selector(labels, expressions));
+        return Optional.of(new LabelSelector(labels, expressions));
     }
 
     /**
@@ -289,7 +344,7 @@ final class SpreadConstraints {
             String[] ends = part.split("-", -1);
             int last = Integer.parseInt(ends[ends.length - 1]);
             for (int ordinal = Integer.parseInt(ends[0]); ordinal <= last; ordinal++) {
-                if (ordinals.size() == MAX_ORDINALS) {
+                if (ordinals.size() == MAX_VALUES) {
                     return List.of();
                 }
                 ordinals.add(String.valueOf(ordinal));

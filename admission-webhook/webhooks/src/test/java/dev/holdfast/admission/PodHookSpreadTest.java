@@ -66,6 +66,27 @@ final class PodHookSpreadTest extends PodReviews {
     }
 
     @Test
+    void onlyAHardConstraintCountsTheOldPodsOfARollout() {
+        SmallCluster cluster =
+                nodes().enforce(THREE + ", spread: [{domain: node, max: 1, mode: Required}]")
+                        .deployed(100, "x-x1-1@a1", "y-y1-1@b1", "z-z1-1@c1")
+                        .deployed(200, "z-z2-1");
+        ObjectNode review = Reviewed.db0("metadata: {labels: {pod-template-hash: x2}}");
+        ((ObjectNode) review.at("/request/object/metadata/ownerReferences/0"))
+                .put("kind", "ReplicaSet")
+                .put("name", "x-x2");
+
+        JsonNode constraints =
+                Reviewed.pod(cluster.view(), review).at("/spec/topologySpreadConstraints");
+
+        assertThat(constraints.at("/0/whenUnsatisfiable").asString()).isEqualTo("DoNotSchedule");
+        assertThat(constraints.at("/0/labelSelector").has("matchExpressions")).isFalse();
+        assertThat(constraints.at("/1/labelSelector/matchExpressions"))
+                .isEqualTo(
+                        yaml("[{key: pod-template-hash, operator: NotIn, values: [x1, z1, y1]}]"));
+    }
+
+    @Test
     void aLabelThatNoNodeHasGetsNoConstraint() {
         String spec =
                 "{enforcement: Enforce, selector: {matchLabels: {app: db}}, domains: [{name: rack, key: example.org/rack}], roles: [{replication: {factor: 3}, spread: [{domain: rack}]}]}";

@@ -7,6 +7,7 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.PolicyWait;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +61,7 @@ final class RequeueHints {
      */
     static long nextChange(ClusterView view, PodState pod, Instant now) {
         long next = Long.MAX_VALUE;
-        for (PolicyMembers policy : view.policiesOf(pod)) {
+        for (PolicyMembers policy : PolicyWait.policies(view, pod)) {
             long wait = policy.policy().spec().maxWaitSeconds();
             if (wait == Long.MAX_VALUE) {
                 continue;

@@ -11,6 +11,7 @@ import java.util.Optional;
  *
  * <p>A policy allows only the nodes where its goals fare best. Once the pod has waited for longer
  * than {@code maxWait}, or is a {@link NeededMember}, the best of the offered nodes are allowed.
+ * During a rolling update, the allowed nodes can also depend on which are offered.
  */
 public interface NodeFilter {
     /** The verdict on a node that is allowed. */

@@ -1,5 +1,7 @@
 package dev.holdfast.placement;
 
+import dev.holdfast.placement.goals.PlaceValue;
+import dev.holdfast.placement.goals.RankedPlaces;
 import dev.holdfast.placement.member.ExpectedNodes;
 import dev.holdfast.placement.member.InitializedMember;
 import dev.holdfast.placement.member.MemberToPlace;
@@ -10,6 +12,7 @@ import dev.holdfast.policy.DataLocality;
 import dev.holdfast.replica.PodLocality;
 import dev.holdfast.replica.RoleContext;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.KnownInitializer;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
@@ -68,9 +71,33 @@ public final class Placement {
         return policies.policies().isEmpty() ? withLocality(policies) : ofPolicies(policies);
     }
 
-    /** Whether the pod takes the best node that is offered, and waits for no better one. */
-    public static boolean hasWaited(ClusterView view, PodState pod, Instant now) {
-        return askPolicies(WorkLimit.FULL, view, pod, now).waited();
+    /**
+     * Whether the pod may get a lesser node when kube-scheduler offers none of the best: its wait
+     * is over, or it is part of a rolling update.
+     */
+    public static boolean takesLesserNode(ClusterView view, PodState pod, Instant now) {
+        PolicyRefusals policies = askPolicies(WorkLimit.FULL, view, pod, now);
+        return policies.isRolling() || policies.waited();
+    }
+
+    /**
+     * Evaluates the goals of one policy with a member on a node, also on one that it would be
+     * refused. Empty if that takes too much work.
+     *
+     * @param policyKey {@code namespace/name} of a policy in which the pod has a role
+     */
+    public static Optional<PlaceValue> valueAt(
+            ClusterView view, String policyKey, PodState pod, String node, Instant now) {
+        PolicyMembers policy = view.policy(policyKey).orElseThrow();
+        MemberToPlace member =
+                MemberToPlace.of(
+                        view,
+                        policy,
+                        InitializedMember.placing(view, policy, pod),
+                        List.of(),
+                        now.getEpochSecond());
+        return RankedPlaces.valueAt(
+                member.afterRollout().orElse(member), view.nodeId(node), WorkLimit.FULL.units);
     }
 
     /** Returns the {@link NodeScorer#dataNodes} of a member, without the work of a decision. */
@@ -151,6 +178,7 @@ public final class Placement {
     private static boolean waitIsOver(ClusterView view, PolicyMembers policy, MemoKey key) {
         long since = key.pod.schedulableSince();
         return (since > 0 && key.second - since > policy.policy().spec().maxWaitSeconds())
+                || KnownInitializer.isCanary(key.pod)
                 || NeededMember.skipsWait(view, policy, key.pod);
     }
 }

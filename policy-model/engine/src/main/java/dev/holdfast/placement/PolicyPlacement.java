@@ -4,12 +4,15 @@ import dev.holdfast.placement.filter.FilteredNodes;
 import dev.holdfast.placement.goals.RankedPlaces;
 import dev.holdfast.placement.member.MemberToPlace;
 import dev.holdfast.placement.nodes.Lazy;
+import dev.holdfast.placement.nodes.NodeTrait;
 import dev.holdfast.placement.score.Criteria;
 import dev.holdfast.placement.score.NodeScore;
 import dev.holdfast.placement.score.ScoredPod;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.view.PolicyMembers;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -18,7 +21,9 @@ import java.util.function.Supplier;
  * Places a member by one policy. A node is better if the database survives more of the policy's
  * goals, such as the loss of a zone, with the member there. Nodes are given by their ids.
  *
+ * @param member without the old pods that a rolling update is about to remove
  * @param volumeNode the node where another pod uses a volume of the member
+ * @param midRollout the placement in which those old pods count, too; empty if there are none
  */
 public record PolicyPlacement(
         MemberToPlace member,
@@ -26,7 +31,8 @@ public record PolicyPlacement(
         RankedPlaces places,
         Supplier<ScoredPod> scored,
         Supplier<Criteria> criteria,
-        Optional<VolumeNode> volumeNode) {
+        Optional<VolumeNode> volumeNode,
+        Optional<PolicyPlacement> midRollout) {
     /** A node where a volume is in use, and what speaks against it all the same. */
     public record VolumeNode(VolumeInUse volume, int id, Optional<ReasonCode> refusal) {}
 
@@ -34,11 +40,51 @@ public record PolicyPlacement(
      * Runs the filters, and evaluates the goals. Scores are computed when they are first asked for.
      */
     public static PolicyPlacement of(MemberToPlace member, WorkLimit limit) {
-        FilteredNodes filtered = FilteredNodes.of(member, RankedPlaces.reads(member));
+        Optional<MemberToPlace> afterRollout = member.afterRollout();
+        List<NodeTrait> reads = new ArrayList<>(RankedPlaces.reads(member));
+        afterRollout.ifPresent(lasting -> reads.add(lasting.contents()));
+        // The filters count all running pods, as kube-scheduler does for a hard constraint.
+        FilteredNodes filtered = FilteredNodes.of(member, reads);
+        PolicyPlacement withAllPods =
+                of(member, filtered, limit, volumeNode(member), Optional.empty());
+        return afterRollout
+                .map(lasting ->
+                        of(
+                                lasting,
+                                filtered,
+                                limit,
+                                withAllPods.volumeNode,
+                                Optional.of(withAllPods)))
+                .orElse(withAllPods);
+    }
+
+    private static PolicyPlacement of(
+            MemberToPlace member,
+            FilteredNodes filtered,
+            WorkLimit limit,
+            Optional<VolumeNode> volumeNode,
+            Optional<PolicyPlacement> midRollout) {
         RankedPlaces places = new RankedPlaces(member, filtered, limit.units);
-        Supplier<ScoredPod> scored = new Lazy<>(() -> ScoredPod.ofMember(member, places));
+        Supplier<ScoredPod> scored =
+                new Lazy<>(() ->
+                        ScoredPod.ofMember(
+                                member,
+                                places,
+                                midRollout.map(
+                                        all -> new ScoredPod.OfPolicy(all.member, all.places))));
         Supplier<Criteria> criteria = new Lazy<>(() -> new Criteria(scored.get()));
-        return new PolicyPlacement(member, filtered, places, scored, criteria, volumeNode(member));
+        return new PolicyPlacement(
+                member, filtered, places, scored, criteria, volumeNode, midRollout);
+    }
+
+    /** Returns the placement in which all pods count, also the old ones of a rolling update. */
+    PolicyPlacement withAllPods() {
+        return midRollout.orElse(this);
+    }
+
+    /** Returns the work of evaluating the goals, in the unit of {@link WorkLimit}. */
+    long work() {
+        return places.work() + (midRollout.isPresent() ? midRollout.get().work() : 0);
     }
 
     /**

@@ -13,12 +13,17 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /**
  * Combines the refusals of all policies that cover a pod: a node must pass each. A pod first gets
  * only the nodes where the goals turn out best. Once its wait is over, it gets the best of those
  * that kube-scheduler offers.
+ *
+ * <p>The old pods of a rolling update may fill the best nodes until the new pod is Ready. So if
+ * none of those is offered, the pod gets the best node that would be allowed with the old pods
+ * counted.
  *
  * @param waitIsOver tells whether the pod has waited long enough for a better node. It looks at all
  *     members, so it is computed on demand
@@ -35,11 +40,16 @@ record PolicyRefusals(
     }
 
     long work() {
-        return policies.stream().mapToLong(policy -> policy.places().work()).sum();
+        return policies.stream().mapToLong(PolicyPlacement::work).sum();
     }
 
     boolean waited() {
         return waitIsOver.getAsBoolean();
+    }
+
+    /** Whether a rolling update is about to remove other members of the pod's replica groups. */
+    boolean isRolling() {
+        return policies.stream().anyMatch(policy -> policy.midRollout().isPresent());
     }
 
     boolean enforced() {
@@ -50,14 +60,26 @@ record PolicyRefusals(
     public void verdicts(int[] nodes, byte[] into) {
         Arrays.fill(into, (byte) ALLOWED);
         policies.forEach(policy -> policy.verdicts(nodes, policy.places().best(), into));
-        boolean hasBest =
-                policies.size() == 1
-                        && IntStream.range(0, into.length).anyMatch(i -> into[i] == ALLOWED);
-        if (!hasBest && waited()) {
-            Arrays.fill(into, (byte) ALLOWED);
-            policies.forEach(policy -> policy.verdicts(nodes, RankedPlaces.NO_RANK, into));
-            policies.forEach(policy -> policy.verdicts(nodes, policy.bestOf(nodes, into), into));
+        boolean hasBest = IntStream.range(0, into.length).anyMatch(i -> into[i] == ALLOWED);
+        if ((!hasBest || policies.size() > 1) && waited()) {
+            allowBestOffered(nodes, into, _ -> RankedPlaces.NO_RANK);
+        } else if (!hasBest && isRolling()) {
+            allowBestOffered(nodes, into, RankedPlaces::best);
         }
+    }
+
+    /**
+     * Allows the best of the offered nodes that reach a rank.
+     *
+     * @param minRank gives that rank, among the places with all pods counted
+     */
+    private void allowBestOffered(int[] nodes, byte[] into, ToIntFunction<RankedPlaces> minRank) {
+        Arrays.fill(into, (byte) ALLOWED);
+        for (PolicyPlacement policy : policies) {
+            PolicyPlacement withAllPods = policy.withAllPods();
+            withAllPods.verdicts(nodes, minRank.applyAsInt(withAllPods.places()), into);
+        }
+        policies.forEach(policy -> policy.verdicts(nodes, policy.bestOf(nodes, into), into));
     }
 
     @Override
@@ -100,6 +122,7 @@ record PolicyRefusals(
     public Optional<PlacementHold> hold() {
         return policies.stream()
                 .filter(policy -> policy.member().isEnforced())
+                .map(PolicyPlacement::withAllPods)
                 .flatMap(policy -> hold(policy.member(), policy.places()).stream())
                 .findFirst();
     }

@@ -51,7 +51,7 @@ record PolicyScorer(List<PolicyPlacement> policies, IntPredicate refused) implem
     @Override
     public long work() {
         return policies.stream()
-                .mapToLong(policy -> policy.places().work() + policy.scored().get().work())
+                .mapToLong(policy -> policy.work() + policy.scored().get().work())
                 .sum();
     }
 

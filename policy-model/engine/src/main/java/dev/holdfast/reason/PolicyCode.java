@@ -73,6 +73,8 @@ public enum PolicyCode {
     NEVER_YES("HF7014"),
     /** moveBack without Enforce. */
     NO_MOVES("HF7015"),
+    /** initializers leave out the pods that choose the members' places. */
+    UNPLACED_INITIALIZER("HF7016"),
     /** A deprecated field or value. */
     OLD_NAME("HF7020"),
     /** A group of a DataReport whose numbers look wrong. */

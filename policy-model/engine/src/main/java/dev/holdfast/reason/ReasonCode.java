@@ -101,7 +101,9 @@ public enum ReasonCode {
     /** No node would take the pod that replaces an evicted one, not even after the drain. */
     STAYS_PENDING("HF4010", "the pod would stay Pending after the drain"),
     /** Holdfast would undo an eviction by the descheduler. */
-    WOULD_RETURN("HF4011", "the descheduler would evict the pod again and again");
+    WOULD_RETURN("HF4011", "the descheduler would evict the pod again and again"),
+    /** cluster-autoscaler would delete a node without which a member has no good place. */
+    NODE_NEEDED("HF4012", "the database needs the node that the autoscaler would remove");
 
     /** Numbers are below this. */
     public static final int NUMBERS = values().length + 1;

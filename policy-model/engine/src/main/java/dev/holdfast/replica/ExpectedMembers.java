@@ -55,7 +55,7 @@ public final class ExpectedMembers {
     /**
      * Returns the missing members of a role as Pending pods, however the role replicates its data.
      */
-    static Collection<PodState> find(ClusterView view, PolicyMembers policy, int role) {
+    public static Collection<PodState> find(ClusterView view, PolicyMembers policy, int role) {
         ExpectedMembers expected = new ExpectedMembers(policy, role);
         String namespace = policy.policy().namespace();
         view.statefulSets(namespace, policy.policy().spec().selector())

@@ -28,6 +28,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What is wrong with the policies of a view: the validator with all that the view knows. */
 public final class PolicyReview {
@@ -58,8 +60,32 @@ public final class PolicyReview {
                                 "StorageClass %s has volumeBindingMode: Immediate, so it chooses the zone of a volume before its pod has a node; use WaitForFirstConsumer"
                                         .formatted(name)));
             }
+            unplacedInitializer(policy, i).ifPresent(findings::add);
         }
         return List.copyOf(findings);
+    }
+
+    /** Finds a role whose own {@code initializers} leave out what the default would place. */
+    private static Optional<PolicyFinding> unplacedInitializer(PolicyMembers policy, int index) {
+        RoleMembers role = policy.roles().get(index);
+        @Nullable LabelSelector written = role.role().initializers().orElse(null);
+        if (written == null) {
+            return Optional.empty();
+        }
+        // The labels that the policy requires stand for a member, if they tell all that is asked.
+        Map<String, String> required = policy.policy().spec().selector().matchLabels();
+        return Stream.concat(
+                        role.all().values().stream().map(PodState::labels),
+                        Stream.of(required)
+                                .filter(_ -> required.keySet().containsAll(written.keys())))
+                .flatMap(labels -> policy.unplacedInitializer(index, labels).stream())
+                .findFirst()
+                .map(known ->
+                        PolicyFinding.of(
+                                PolicyCode.UNPLACED_INITIALIZER,
+                                "spec.roles[" + index + "].initializers",
+                                "does not select %s, which choose where new members will run; remove the field, and Holdfast places them"
+                                        .formatted(known.title())));
     }
 
     /** What the view knows about the cluster of a policy. */

@@ -231,9 +231,14 @@ public record NodeState(
      * and Karpenter does not. cluster-autoscaler may, but soon gives up and removes its taint.
      */
     public boolean isDrainedByAutoscaler() {
-        return schedulable
-                ? isChosenByAutoscaler()
-                : taints.stream().anyMatch(taint -> taint.key().equals(Taint.TO_BE_DELETED));
+        return schedulable ? isChosenByAutoscaler() : isChosenByClusterAutoscaler();
+    }
+
+    /**
+     * Whether cluster-autoscaler is about to delete it. Unlike Karpenter, it adds no node first.
+     */
+    public boolean isChosenByClusterAutoscaler() {
+        return taints.stream().anyMatch(taint -> taint.key().equals(Taint.TO_BE_DELETED));
     }
 
     /**

@@ -24,6 +24,7 @@ public record PendingPolicy(String namespace, String name, Optional<DataPlacemen
      */
     static boolean refuses(PolicySpec spec, PodState pod) {
         return spec.enforcement() == PolicySpec.Enforcement.Enforce
+                && !KnownInitializer.isCanary(pod)
                 && (spec.selector().matches(pod.labels())
                         || spec.roles().stream()
                                 .flatMap(role -> role.initializers().stream())

@@ -2,12 +2,16 @@ package dev.holdfast.view;
 
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Goal;
+import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.PolicySpec;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.Uncertainty;
 import dev.holdfast.policy.check.PolicyValidator;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -83,21 +87,77 @@ public record PolicyMembers(DataPlacementPolicy policy, List<RoleMembers> roles)
     }
 
     /**
-     * Whether a pod can be a member at all. Finished pods, the pods of Jobs and KubeVirt's pods for
-     * hot-plugged disks cannot.
+     * Whether a pod can be a member at all. Finished pods, the pods of Jobs, Rook's canaries and
+     * KubeVirt's pods for hot-plugged disks cannot.
      */
     public static boolean counts(PodState pod) {
         return !pod.finished()
                 && !pod.followsItsMachine()
+                && !KnownInitializer.isCanary(pod)
                 && pod.owner().map(owner -> !owner.kind().equals("Job")).orElse(true);
     }
 
-    /** Whether the pod fills the claim of a member that may not exist yet. */
+    /** Whether the pod chooses the place of a member that may not exist yet. */
     public boolean isInitializedBy(PodState pod) {
-        return !pod.claims().isEmpty()
-                && roles.stream()
-                        .flatMap(role -> role.role().initializers().stream())
-                        .anyMatch(selector -> selector.matches(pod.labels()));
+        return !rolesInitializedBy(pod).isEmpty();
+    }
+
+    /**
+     * Returns the indices of the roles for whose members a pod chooses a place: by the role's
+     * {@code initializers}, or without that field as a {@link KnownInitializer}.
+     */
+    public List<Integer> rolesInitializedBy(PodState pod) {
+        if (pod.claims().isEmpty() && !KnownInitializer.isCanary(pod)) {
+            return List.of();
+        }
+        Optional<KnownInitializer> known = KnownInitializer.of(pod);
+        List<Integer> indices = new ArrayList<>();
+        for (int i = 0; i < roles.size(); i++) {
+            Optional<LabelSelector> written = roles.get(i).role().initializers();
+            if (written.isPresent()
+                    ? written.get().matches(pod.labels())
+                    : known.isPresent() && expects(roles.get(i), known.get(), pod.labels())) {
+                indices.add(i);
+            }
+        }
+        return indices;
+    }
+
+    /**
+     * Whether a role would have the member that follows an initializer. Its selectors may ask for
+     * labels that the initializer lacks; then a member of the same database tells.
+     */
+    private boolean expects(RoleMembers role, KnownInitializer known, Map<String, String> labels) {
+        Map<String, String> ofMember = known.memberLabels(labels);
+        return (policy.spec().selector().matches(ofMember)
+                        && role.role()
+                                .selector()
+                                .orElse(LabelSelector.EVERYTHING)
+                                .matches(ofMember))
+                || role.all().values().stream()
+                        .anyMatch(member -> known.isOfSameDatabase(member, labels));
+    }
+
+    /**
+     * Returns the known initializer of a member with these labels, if the role's own {@code
+     * initializers} leave it out. kube-scheduler alone then chooses that member's place.
+     */
+    public Optional<KnownInitializer> unplacedInitializer(int role, Map<String, String> ofMember) {
+        return roles.get(role)
+                .role()
+                .initializers()
+                .flatMap(written ->
+                        KnownInitializer.ofMember(ofMember)
+                                .filter(known ->
+                                        !written.matches(known.initializerLabels(ofMember))));
+    }
+
+    /**
+     * Whether a pod is an initializer by a role's own {@code initializers}, and not by the default.
+     */
+    public boolean namesAsInitializer(PodState pod) {
+        return rolesInitializedBy(pod).stream()
+                .anyMatch(role -> roles.get(role).role().initializers().isPresent());
     }
 
     /** The indices of the roles that the pod is a member of; empty when it is no member. */
@@ -176,5 +236,17 @@ public record PolicyMembers(DataPlacementPolicy policy, List<RoleMembers> roles)
             }
         }
         return keys;
+    }
+
+    /** Returns the other members of a member's replica groups, each once. */
+    public List<PodState> groupMatesOf(PodState pod) {
+        Map<String, PodState> mates = new TreeMap<>();
+        for (GroupKey key : groupKeysOf(pod)) {
+            roles.get(key.role)
+                    .membersOf(key.group)
+                    .forEach(other -> mates.put(other.name(), other));
+        }
+        mates.remove(pod.name());
+        return List.copyOf(mates.values());
     }
 }

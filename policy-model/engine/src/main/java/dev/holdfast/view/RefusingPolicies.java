@@ -11,12 +11,14 @@ public final class RefusingPolicies {
 
     /**
      * Returns the enforced policies that place a pod, as a member or as the initializer of a claim,
-     * sorted by name.
+     * sorted by name. A canary has none, because it never waits.
      */
     public static List<PolicyMembers> of(ClusterView view, PodState pod) {
         List<PolicyMembers> found = view.policies(pod.namespace());
         found.removeIf(members ->
-                !PendingPolicy.refuses(members.policy().spec(), pod)
+                !(PendingPolicy.refuses(members.policy().spec(), pod)
+                                || (!KnownInitializer.isCanary(pod)
+                                        && members.enforcesAny(members.rolesInitializedBy(pod))))
                         || !(members.rolesOf(pod).isEmpty() || members.enforces(pod)));
         return found;
     }

@@ -53,8 +53,8 @@ public final class PodPlaces {
     private final List<OfNode> nodes;
     private final List<VolumeInUse> inUse;
 
-    /** The nodes that the policies allow because the pod has waited. */
-    private final Set<String> afterItsWait;
+    /** The nodes that the policies allow because kube-scheduler offers no better ones. */
+    private final Set<String> bestOffered;
 
     /** Whether only the refusals count by which the pod would not start. */
     private boolean onlyStart;
@@ -92,7 +92,7 @@ public final class PodPlaces {
 
         /** Whether the policies allow it, enforced or not. */
         public boolean allowedByPolicy() {
-            return afterItsWait.contains(node.name())
+            return bestOffered.contains(node.name())
                     || decision.objections().refusal(id).isEmpty()
                     || (onlyStart
                             && obstacle().isEmpty()
@@ -119,8 +119,10 @@ public final class PodPlaces {
         this.decision = decision;
         this.inUse = inUse;
         this.nodes = view.nodes().stream().map(OfNode::new).toList();
-        this.afterItsWait =
-                Placement.hasWaited(view, pod, now) ? Set.copyOf(allowedOfOffered(pod)) : Set.of();
+        this.bestOffered =
+                Placement.takesLesserNode(view, pod, now)
+                        ? Set.copyOf(allowedOfOffered(pod))
+                        : Set.of();
     }
 
     /**

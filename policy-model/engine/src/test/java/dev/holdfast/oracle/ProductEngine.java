@@ -80,7 +80,7 @@ final class ProductEngine implements Engine {
                 allowed.add(World.name(node));
             }
         }
-        if (!waited && !Placement.hasWaited(view, pod(view, world, pod), SOON)) {
+        if (!waited && !Placement.takesLesserNode(view, pod(view, world, pod), SOON)) {
             checkAllAtOnce(view, decision);
         }
         return allowed;

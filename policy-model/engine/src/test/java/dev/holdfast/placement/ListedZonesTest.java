@@ -20,6 +20,7 @@ import dev.holdfast.view.NodeAffinity.Requirement;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.SchedulingConstraints;
 import dev.holdfast.view.VolumeState;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,6 +74,20 @@ class ListedZonesTest {
                 .isEqualTo(
                         "zone c is better: it lets the database survive the loss of 1 zone, but has no node for the pod yet");
         assertThat(allowed(cluster.nodes("c1"), "db-2")).containsExactly("c1");
+    }
+
+    @Test
+    void aPoolThatIsNamedLikeItsZoneIsNoZoneLabel() {
+        Map.of("a1", "db", "a2", "db", "b1", "db", "c1", "c")
+                .forEach((node, pool) -> {
+                    Map<String, String> labels = new HashMap<>(SmallCluster.labels(node));
+                    labels.put("pool", pool);
+                    cluster.node(node, labels);
+                });
+        cluster.db("db-0@a1", "db-1@b1", "db-2");
+        require("db-2", in("pool", "db"));
+
+        assertThat(allowed(cluster, "db-2")).isEmpty();
     }
 
     @Test

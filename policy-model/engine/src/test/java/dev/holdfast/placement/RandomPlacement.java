@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -64,6 +65,9 @@ public final class RandomPlacement {
         }
         if (chance(15)) {
             standInForStork();
+        }
+        if (chance(15)) {
+            IntStream.range(0, pods).forEach(i -> putIntoReplicaSet("db-" + i));
         }
     }
 
@@ -231,6 +235,20 @@ public final class RandomPlacement {
                 "storage",
                 new VolumeState.Traits(
                         false, "", false, false, pick(0, 0, 500), Optional.empty(), Map.of()));
+    }
+
+    private void putIntoReplicaSet(String name) {
+        String hash = pick("old", "new");
+        cluster.change(
+                name,
+                pod -> {
+                    pod.labels = new HashMap<>(pod.labels);
+                    pod.labels.put("pod-template-hash", hash);
+                    pod.owner =
+                            Optional.of(
+                                    new PodState.Owner(
+                                            "ReplicaSet", pick("x-", "x-", "y-") + hash));
+                });
     }
 
     private void standInForStork() {

@@ -62,6 +62,15 @@ public final class Answers {
         return allowed;
     }
 
+    /** The names of the nodes that share a pod's best score, if all nodes are offered. */
+    public static List<String> preferred(SmallCluster cluster, String pod) {
+        byte[] scores = scores(cluster.view(), place(cluster, pod));
+        return cluster.view().nodes().stream()
+                .map(NodeState::name)
+                .filter(node -> scores[cluster.view().nodeId(node)] == 10)
+                .toList();
+    }
+
     /** Why a node is refused. */
     public static Reason refusal(SmallCluster cluster, String pod, String node) {
         return place(cluster, pod).objections().reasons(cluster.view().nodeId(node)).getFirst();

@@ -104,6 +104,30 @@ public final class SmallCluster {
         return this;
     }
 
+    /**
+     * Members of Deployments: {@code db-old-1@a1} runs, and is of the ReplicaSet {@code db-old} of
+     * the Deployment {@code db}.
+     *
+     * @param created seconds since the epoch
+     */
+    public SmallCluster deployed(long created, String... pods) {
+        db(pods);
+        for (String pod : pods) {
+            String[] words = pod.split("[-@]", -1);
+            change(
+                    pod.split("@", -1)[0],
+                    fields -> {
+                        fields.created = created;
+                        fields.labels = Map.of("app", "db", "pod-template-hash", words[1]);
+                        fields.owner =
+                                Optional.of(
+                                        new PodState.Owner(
+                                                "ReplicaSet", words[0] + "-" + words[1]));
+                    });
+        }
+        return this;
+    }
+
     /** Changes a pod that is there. */
     public SmallCluster change(String name, Consumer<PodState.Fields> how) {
         return put(new Change.PodPut(pod(name).with(how)));

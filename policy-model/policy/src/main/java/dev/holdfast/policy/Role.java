@@ -34,8 +34,8 @@ public record Role(
         @Doc("Members by ordinal, for pods of one StatefulSet that no label tells apart.")
                 Optional<Members> members,
         @Doc(
-                        "Pods that mount a member's claim before the member exists (initialising jobs). They are placed by the"
-                                + " rules of the member whose claim they mount, and never counted.")
+                        "Pods that choose a member's place before the member exists, such as a Job that first mounts its PVC. They are placed"
+                                + " as that member, and never counted. Without this field, these are CloudNativePG's Jobs and Rook's canary pods.")
                 Optional<LabelSelector> initializers,
         @Doc("Who holds the same data, and how many copies there are meant to be.") @Schema.Required
                 Replication replication,

@@ -1,8 +1,11 @@
 package dev.holdfast.app.config;
 
 import dev.holdfast.controller.placeholder.PlaceholderSettings;
+import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.Schema;
+import dev.holdfast.policy.check.LabelSyntax;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,6 +22,7 @@ import java.util.Optional;
  * @param keepApart whether the leader evicts its pods to keep them apart and off dead nodes
  * @param markForAutoscalers whether it annotates the members that may not go now, so that node
  *     autoscalers choose other nodes
+ * @param zones the zones that there should be. The policies that it generates list them
  */
 public record LeaderConfig(
         @Schema.Default("true") boolean elect,
@@ -29,7 +33,19 @@ public record LeaderConfig(
         Placeholders placeholders,
         Optional<String> deployment,
         @Schema.Default("true") boolean keepApart,
-        @Schema.Default("false") boolean markForAutoscalers) {
+        @Schema.Default("false") boolean markForAutoscalers,
+        @Schema.Size(max = 16) @Schema.Distinct List<String> zones) {
+    public LeaderConfig {
+        zones = List.copyOf(zones);
+        for (String zone : zones) {
+            if (zone.isEmpty() || !LabelSyntax.isValue(zone)) {
+                throw new IllegalArgumentException(
+                        "leader.zones: \"%s\" cannot be a value of the label %s; write it as the nodes will have it"
+                                .formatted(zone, Domain.ZONE.key()));
+            }
+        }
+    }
+
     /** The keys of {@link PlaceholderSettings}, and whether placeholders are made at all. */
     public record Placeholders(
             @Schema.Default("false") boolean enabled,

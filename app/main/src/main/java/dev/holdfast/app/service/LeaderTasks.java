@@ -197,6 +197,7 @@ record LeaderTasks(
         return new GeneratedPolicies(
                 client,
                 Presets::builtIn,
+                wanted.zones(),
                 (kind, namespace) ->
                         cluster.objects().current(WatchedResources.resource(kind), namespace),
                 new GenerationEvents(client, InstanceName.NAME, Clock.systemUTC()),

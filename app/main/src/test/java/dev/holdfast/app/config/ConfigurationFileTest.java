@@ -102,6 +102,15 @@ final class ConfigurationFileTest {
     }
 
     @Test
+    void theZonesOfGeneratedPoliciesAreLabelValues() throws InvalidConfiguration {
+        assertThat(Configuration.defaults().leader().zones()).isEmpty();
+        assertThat(read("leader: {zones: [a, b]}").leader().zones()).containsExactly("a", "b");
+        assertThatThrownBy(() -> read("leader: {zones: [a, eu west]}"))
+                .isInstanceOf(InvalidConfiguration.class)
+                .hasMessageContaining("leader.zones: \"eu west\" cannot be a value of the label");
+    }
+
+    @Test
     void theGraceMayBeZero() throws InvalidConfiguration {
         assertThat(read("drain: {grace: 0ms}").drain().grace().duration()).isZero();
     }

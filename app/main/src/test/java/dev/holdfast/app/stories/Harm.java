@@ -83,7 +83,12 @@ final class Harm extends AssertionError {
         /** The goals hold that advice promises, once all its commands are typed. */
         ADVICE_HOLDS,
         /** A primary without failover may restart while its replicas are broken. */
-        PRIMARY_RESTARTS
+        PRIMARY_RESTARTS,
+        /**
+         * When a change has ended on a healthy cluster with free capacity, each enforced goal that
+         * held before still holds. A scale-down that the user asked for is exempt.
+         */
+        KEEPS_GOALS
     }
 
     final Promise promise;

@@ -25,7 +25,7 @@ enum KnownFault {
      * of them, while the other also needs a copy of its volume. The next refusal names only that
      * one.
      */
-    UNCORDON_FOR_ONE_OF_TWO(-14_684),
+    UNCORDON_FOR_ONE_OF_TWO(-89_052),
 
     /**
      * A node has two members of a group that needs all its members, and one is down. The refusal

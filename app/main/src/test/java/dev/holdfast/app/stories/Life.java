@@ -104,7 +104,9 @@ final class Life {
         /** The database is deleted with its claims, and installed again on its retained disks. */
         REINSTALL,
         /** Another tool wipes the nodes of some members, and they join again under their names. */
-        INSTALL_NODES
+        INSTALL_NODES,
+        /** Only for {@link Changes}: cluster-autoscaler tries to remove one or two nodes. */
+        AUTOSCALE
     }
 
     /** Its number picks the node, the size and so on, so that it fits into any story. */
@@ -248,6 +250,7 @@ final class Life {
             case SHRINK_AND_GROW -> shrinkAndGrow();
             case REINSTALL -> reinstall(step.number);
             case INSTALL_NODES -> nodesOf(some(step.number)).forEach(this::install);
+            case AUTOSCALE -> new Autoscaler(world, log).removeNodes(step.number);
         }
         settleAndCheck(
                 Optional.of(new Laws(world, new Random(step.number)))

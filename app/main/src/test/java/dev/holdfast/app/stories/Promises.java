@@ -140,7 +140,10 @@ record Promises(World world) {
             boolean allRun = allWithDisksRun();
             if (allRun && !world.pods().isEmpty()) {
                 anySpareMemberMayGo();
-                noMemory();
+                // A stored policy keeps its goals when the cluster loses a zone or nodes.
+                if (world.nodes().size() >= world.setting.nodes().size()) {
+                    noMemory();
+                }
             }
         }
     }

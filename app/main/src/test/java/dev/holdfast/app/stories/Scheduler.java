@@ -35,7 +35,9 @@ record Scheduler(World world) {
     }
 
     Optional<VolumeState> disk(PodState pod) {
-        return Optional.ofNullable(world.view().claim(NAMESPACE, pod.claims().getFirst().claim()))
+        return pod.claims().stream()
+                .findFirst()
+                .map(mount -> world.view().claim(NAMESPACE, mount.claim()))
                 .flatMap(ClaimState::volume)
                 .map(world.view()::volume);
     }
@@ -100,7 +102,7 @@ record Scheduler(World world) {
         }
         world.storage.ifPresent(
                 disks -> new StoragePromises(world, disks).beforeBinding(pod, node));
-        if (disk(pod).isEmpty()) {
+        if (!pod.claims().isEmpty() && disk(pod).isEmpty()) {
             String name = "pv-" + pod.uid();
             world.put(
                     new Change.VolumePut(

@@ -79,6 +79,13 @@ final class StoriesTest {
         assertThat(Findings.of(LongStream.concat(Story.seeds(stories), pinned))).isEmpty();
     }
 
+    @Test
+    void aChangeEndsWithTheGoalsThatItBeganWith() {
+        long stories = Long.getLong("holdfast.stories", Effort.of(24, 200));
+        assertThat(Findings.ofFailures(LongStream.range(Story.CHANGING, Story.CHANGING + stories)))
+                .isEmpty();
+    }
+
     @ParameterizedTest
     @EnumSource
     void aKnownFaultIsStillThere(KnownFault fault) throws IOException, Unanswerable {

@@ -26,6 +26,9 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
     /** The first seed of those that also wipe nodes under their old names, and have hostPaths. */
     static final long WIPED = 2_000_000;
 
+    /** The first seed of those that only ask where a change ends: see {@link Changes}. */
+    static final long CHANGING = 3_000_000;
+
     /** These tell more than the others, so they come more often. */
     private static final List<Kind> KINDS =
             Stream.concat(
@@ -87,11 +90,16 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
                     List.of("a1", "a2", "b1", "b2", "c1", "c2"),
                     List.of("a1", "a2", "a3", "b1", "b2", "b3", "c1", "c2", "c3"));
 
-    /** The seeds of so many stories, and of a twentieth as many that destroy local disks. */
+    /**
+     * The seeds of so many stories, of a twentieth as many that destroy local disks, and of as many
+     * about changes.
+     */
     static LongStream seeds(long stories) {
-        return LongStream.concat(
-                LongStream.range(-stories / 2, (stories + 1) / 2),
-                LongStream.range(WIPED, WIPED + stories / 20));
+        return Stream.of(
+                        LongStream.range(-stories / 2, (stories + 1) / 2),
+                        LongStream.range(WIPED, WIPED + stories / 20),
+                        LongStream.range(CHANGING, CHANGING + stories / 20))
+                .flatMapToLong(seeds -> seeds);
     }
 
     /**
@@ -133,6 +141,9 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
                             .subList(0, 1 + random.nextInt(2)));
         }
         Story story = new Story(setting, before, size, all);
+        if (seed >= CHANGING) {
+            return story.changing(random);
+        }
         if (seed >= ENDANGERED) {
             return story.endangered(random);
         }
@@ -197,6 +208,17 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
                 before,
                 size,
                 all);
+    }
+
+    private Story changing(SplittableRandom random) {
+        List<Step> changes =
+                Stream.generate(() ->
+                                new Step(
+                                        random.nextBoolean() ? Kind.ROLL : Kind.AUTOSCALE,
+                                        random.nextInt(1000)))
+                        .limit(8)
+                        .toList();
+        return new Story(setting, List.of(), size, changes);
     }
 
     private Story endangered(SplittableRandom random) {
@@ -282,6 +304,10 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
     }
 
     private void live(Life life) throws IOException, Unanswerable {
+        if (setting.seed() >= CHANGING) {
+            new Changes(life).live(size, steps);
+            return;
+        }
         for (Step step : before) {
             life.take(step);
         }

@@ -105,6 +105,11 @@ final class Troubles {
                         || world.nodes().get(2).name().equals(node));
     }
 
+    /** Returns how many nodes the cluster must keep. */
+    int neededNodes() {
+        return kind == Kind.ZOOKEEPER ? 3 : 1;
+    }
+
     /** Puts ZooKeeper on the first three nodes. Nobody drains it. */
     void runNeeded() {
         for (int i = 0; kind == Kind.ZOOKEEPER && i < 3; i++) {

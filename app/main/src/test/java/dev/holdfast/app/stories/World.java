@@ -30,6 +30,7 @@ import dev.holdfast.view.Software;
 import dev.holdfast.view.StatefulSetState;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -113,6 +114,9 @@ final class World {
 
     /** The members whose pods do not turn Ready. */
     final Set<String> hanging = new HashSet<>();
+
+    /** The controllers of pods that no StatefulSet makes. Each run takes one step. */
+    final List<Runnable> controllers = new ArrayList<>();
 
     private ClusterView view = ClusterView.EMPTY;
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
@@ -262,6 +266,10 @@ final class World {
                 node.terminating());
     }
 
+    void taint(NodeState node, String key) {
+        putNode(node, List.of(new NodeState.Taint(key, "", "NoSchedule")), node.terminating());
+    }
+
     private void putNode(NodeState like, List<NodeState.Taint> taints, boolean terminating) {
         put(
                 new Change.NodePut(
@@ -295,7 +303,10 @@ final class World {
     }
 
     static boolean isOpen(NodeState node) {
-        return node.ready() && node.schedulable() && node.allocatable().getOrDefault("cpu", 0L) > 0;
+        return node.ready()
+                && node.schedulable()
+                && !node.isChosenByAutoscaler()
+                && node.allocatable().getOrDefault("cpu", 0L) > 0;
     }
 
     // --- the StatefulSet controller
@@ -373,10 +384,12 @@ final class World {
         put(new Change.PodGone(NAMESPACE, pod.name()));
         storage.ifPresent(disks -> disks.volume(pod).ifPresent(disks.model::detach));
         // A claim that is being deleted has waited for its pod. Its reclaim policy is Delete.
-        ClaimState claim = view.claim(NAMESPACE, pod.claims().getFirst().claim());
-        if (claim != null && claim.deleted()) {
-            put(new Change.ClaimGone(NAMESPACE, claim.name()));
-            claim.volume().ifPresent(volume -> put(new Change.VolumeGone(volume)));
+        for (PodState.Mount mount : pod.claims()) {
+            ClaimState claim = view.claim(NAMESPACE, mount.claim());
+            if (claim != null && claim.deleted()) {
+                put(new Change.ClaimGone(NAMESPACE, claim.name()));
+                claim.volume().ifPresent(volume -> put(new Change.VolumeGone(volume)));
+            }
         }
     }
 
@@ -384,20 +397,25 @@ final class World {
         for (int i = 0; i < set.replicas(); i++) {
             PodState pod = view.pod(NAMESPACE, set.name() + "-" + i);
             if (pod == null) {
-                pod =
-                        set.pod(i)
-                                .with(fields -> {
-                                    fields.uid = "pod" + objects++;
-                                    fields.created = now.getEpochSecond();
-                                    fields.past = PodState.Past.NEVER_READY;
-                                });
+                pod = set.pod(i);
                 createClaims(set.claimsOf(pod));
-                put(new Change.PodPut(Admission.of(view, pod)));
+                create(pod);
             }
             if (setting.ordered && !pod.ready()) {
                 return;
             }
         }
+    }
+
+    /** Creates a pod through the pod webhook. */
+    void create(PodState like) {
+        PodState pod =
+                like.with(fields -> {
+                    fields.uid = "pod" + objects++;
+                    fields.created = now.getEpochSecond();
+                    fields.past = PodState.Past.NEVER_READY;
+                });
+        put(new Change.PodPut(Admission.of(view, pod)));
     }
 
     private void createClaims(List<ClaimState> claims) {
@@ -454,7 +472,12 @@ final class World {
     ClusterView withPolicies(ClusterView state) {
         ClusterView with = state;
         for (Generation.Outcome outcome :
-                Generation.of(state, NAMESPACE, List.of(setting.database.preset()), resources())
+                Generation.of(
+                                state,
+                                NAMESPACE,
+                                List.of(setting.database.preset()),
+                                resources(),
+                                List.of())
                         .policies()) {
             with =
                     with.apply(
@@ -512,6 +535,7 @@ final class World {
                 view = withPolicies(view);
             }
             sets.forEach(this::createPods);
+            controllers.forEach(Runnable::run);
             for (PodState pod : pods()) {
                 if (pod.isPending()) {
                     scheduler.schedule(pod);

@@ -40,9 +40,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Annotates pods so that node autoscalers do not choose their nodes for removal. It marks the
- * members of enforced policies that may not be evicted now, and pods that lack {@link
- * RoomBesideCopies}. It removes Holdfast's hints from all other pods. The hints are advisory: the
- * guard decides each eviction with or without them.
+ * members of enforced policies that may not be evicted now or whose {@link NodeRemoval} the guard
+ * would refuse, and pods that lack {@link RoomBesideCopies}. It removes Holdfast's hints from all
+ * other pods. The hints are advisory: the guard decides each eviction with or without them.
  */
 public final class AutoscalerHints extends Reconciler {
     /** The least time between two reconciles of one policy or namespace. */
@@ -294,7 +294,12 @@ public final class AutoscalerHints extends Reconciler {
         for (int judged = 0; judged < BATCH_SIZE && !pass.members.isEmpty(); judged++) {
             @Nullable PodState pod = view.pod(namespaceOf(key), pass.members.remove());
             if (pod != null && mayBeMarked(view, pod)) {
-                update(view, pod, pass, damping);
+                PodsByNode listed =
+                        node -> {
+                            rechecked.add(key);
+                            return podsByNode.on(node);
+                        };
+                update(pod, HintNeed.of(view, pod, listed, clock.instant()), pass, damping);
                 if (RoomBesideCopies.needsCopy(view, pod)) {
                     rechecked.add(key);
                 }
@@ -308,10 +313,8 @@ public final class AutoscalerHints extends Reconciler {
         return Optional.empty();
     }
 
-    private void update(ClusterView view, PodState pod, Pass pass, HintDamping damping)
-            throws IOException {
+    private void update(PodState pod, HintNeed need, Pass pass, HintDamping damping) {
         Instant now = clock.instant();
-        HintNeed need = HintNeed.of(view, pod, podsByNode, now);
         if (need != HintNeed.FREE || !isMarked(pod)) {
             damping.forget(pod.name());
         } else if (damping.keeps(pod.name(), now)) {

@@ -4,6 +4,7 @@ import dev.holdfast.controller.report.PolicyReports;
 import dev.holdfast.eviction.Exemption;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.guard.PodsByNode;
+import dev.holdfast.scheduling.NodeRemoval;
 import dev.holdfast.scheduling.RoomBesideCopies;
 import dev.holdfast.view.AutoscalerHint;
 import dev.holdfast.view.ClusterView;
@@ -27,8 +28,8 @@ enum HintNeed {
     /** It may not be evicted now, or that is unknown. */
     NEEDED,
     /**
-     * It may be evicted once there is a new node. Karpenter starts that node before it evicts, but
-     * never for a pod with its annotation.
+     * It may be evicted once there is a new node, or its database needs that node to keep its
+     * goals. Karpenter starts a node before it evicts, but never for a pod with its annotation.
      */
     UNTIL_NEW_NODE,
     /** It may be evicted. */
@@ -37,6 +38,9 @@ enum HintNeed {
      * A hint would only delay the autoscaler: the pod is down or exempt, or its drain has begun.
      */
     RELEASED;
+
+    /** Limits the lists of pods for one hint. Among more nodes, one is assumed to have room. */
+    private static final int MAX_LISTED_NODES = 8;
 
     Set<AutoscalerHint> hints() {
         return switch (this) {
@@ -64,10 +68,15 @@ enum HintNeed {
         if (room != null && room.objection(pods.onEach(room.nodesToList())).isPresent()) {
             return NEEDED;
         }
-        if (!guarded || Eviction.of(view, pod, now).allowed()) {
-            return FREE;
+        if (guarded && !Eviction.of(view, pod, now).allowed()) {
+            return Eviction.mayMoveToNewNode(view, pod, node, now) ? UNTIL_NEW_NODE : NEEDED;
         }
-        return Eviction.mayMoveToNewNode(view, pod, node, now) ? UNTIL_NEW_NODE : NEEDED;
+        @Nullable NodeRemoval removal = NodeRemoval.of(view, pod, now).orElse(null);
+        return removal == null
+                        || removal.targets().size() > MAX_LISTED_NODES
+                        || pods.haveRoomFor(removal)
+                ? FREE
+                : UNTIL_NEW_NODE;
     }
 
     private static Optional<Instant> exemptUntil(PodState pod, Instant now) {

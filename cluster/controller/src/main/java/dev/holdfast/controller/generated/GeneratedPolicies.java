@@ -44,6 +44,7 @@ public final class GeneratedPolicies extends Reconciler {
     private static final Duration RESYNC = Duration.ofMinutes(30);
 
     private final Supplier<List<Preset>> presets;
+    private final List<String> zones;
     private final KubernetesClient impatient;
     private final PresetResources watched;
     private final NamespacePolicies.Dependencies dependencies;
@@ -71,6 +72,7 @@ public final class GeneratedPolicies extends Reconciler {
      * The client stays the caller's.
      *
      * @param presets asked only once a namespace is protected
+     * @param zones the zones that each policy is to list; may be empty
      * @param watched the objects of each kind whose watch stands
      * @param mayWrite whether this instance leads, and its view is fresh
      * @param nanos a clock that only goes forward
@@ -78,6 +80,7 @@ public final class GeneratedPolicies extends Reconciler {
     public GeneratedPolicies(
             KubernetesClient client,
             Supplier<List<Preset>> presets,
+            List<String> zones,
             PresetResources watched,
             GenerationEvents events,
             BooleanSupplier mayWrite,
@@ -85,6 +88,7 @@ public final class GeneratedPolicies extends Reconciler {
             LongSupplier nanos) {
         super("generate policies", MIN_INTERVAL, mayWrite, nanos);
         this.presets = presets;
+        this.zones = zones;
         this.impatient = ClusterClient.impatient(client);
         this.watched = watched;
         this.meters = new GenerationMeters(registry);
@@ -163,7 +167,7 @@ public final class GeneratedPolicies extends Reconciler {
         NamespacePolicies policies =
                 namespaces.computeIfAbsent(
                         namespace, _ -> new NamespacePolicies(namespace, dependencies));
-        Generation generation = Generation.of(view, namespace, presets.get(), inputs);
+        Generation generation = Generation.of(view, namespace, presets.get(), inputs, zones);
         inputs.finish();
         Result result =
                 policies.reconcile(

@@ -34,7 +34,8 @@ record CoveredPolicies(List<DataPlacementPolicy> all) {
         return warned;
     }
 
-    private SortedSet<String> namespaces(Predicate<DataPlacementPolicy> wanted) {
+    /** The namespaces that have such a policy. */
+    SortedSet<String> namespaces(Predicate<DataPlacementPolicy> wanted) {
         SortedSet<String> namespaces = new TreeSet<>();
         all.stream().filter(wanted).forEach(policy -> namespaces.add(policy.namespace()));
         return namespaces;

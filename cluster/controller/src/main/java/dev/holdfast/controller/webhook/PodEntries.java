@@ -3,6 +3,7 @@ package dev.holdfast.controller.webhook;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.view.KnownInitializer;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhook;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookBuilder;
@@ -10,6 +11,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -66,6 +69,40 @@ record PodEntries(WebhookEntries entries) {
         return entries.mutating(name, "pods", WebhookEntries.rule("", "v1", "pods", "CREATE"))
                 .withFailurePolicy(failurePolicy(policy))
                 .withReinvocationPolicy("IfNeeded");
+    }
+
+    /**
+     * The entry for the {@link KnownInitializer}s in the namespaces of some policies, if there is a
+     * role without {@code initializers}. It fails open.
+     */
+    Optional<MutatingWebhook> forKnownInitializers(CoveredPolicies policies) {
+        Set<String> namespaces = policies.namespaces(PodEntries::takesKnownInitializers);
+        String known =
+                "(%s) && %s && %s in l || %s"
+                        .formatted(
+                                FirstPodEntries.ownedBy(List.of("Job")),
+                                FirstPodEntries.hasClaim(),
+                                Cel.text(KnownInitializer.CLOUD_NATIVE_PG_JOB.databaseKey()),
+                                Cel.selects(KnownInitializer.CANARIES));
+        return namespaces.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        entries.mutating(
+                                        "known-initializers",
+                                        "pods",
+                                        WebhookEntries.rule("", "v1", "pods", "CREATE"))
+                                .withTimeoutSeconds(FirstPodEntries.TIMEOUT_SECONDS)
+                                .withReinvocationPolicy("IfNeeded")
+                                .withNamespaceSelector(WebhookSelectors.namespaces(namespaces))
+                                .withMatchConditions(
+                                        Cel.condition(
+                                                "chooses-a-members-place",
+                                                Cel.withLabelsOf("object", known)))
+                                .build());
+    }
+
+    private static boolean takesKnownInitializers(DataPlacementPolicy policy) {
+        return policy.spec().roles().stream().anyMatch(role -> role.initializers().isEmpty());
     }
 
     /**

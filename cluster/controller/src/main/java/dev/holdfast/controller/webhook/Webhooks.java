@@ -54,6 +54,7 @@ final class Webhooks {
                 .ifPresent(wanted -> first.addAll(new LocalityEntries(entries, wanted).all()));
         PodEntries pods = new PodEntries(entries);
         entries.settings().firstPods().ifPresent(_ -> first.add(pods.forRestored()));
+        pods.forKnownInitializers(policies).ifPresent(first::add);
         SharedEntries shared = SharedEntries.of(pods, policies.all());
         first.addAll(shared.entries());
         List<ConfigurationPart> parts =

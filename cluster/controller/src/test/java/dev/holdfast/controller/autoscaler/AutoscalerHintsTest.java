@@ -43,6 +43,7 @@ final class AutoscalerHintsTest implements AutoscalerHints.Pods {
         for (int i = 0; i < 3; i++) {
             add("db-" + i, nodes.get(i));
         }
+        List.of("a", "b", "c").forEach(zone -> apply(Scene.node("spare-" + zone, zone)));
     }
 
     private AutoscalerHints leader(boolean enabled) {
@@ -134,6 +135,18 @@ final class AutoscalerHintsTest implements AutoscalerHints.Pods {
         assertThat(marked).isEmpty();
         assertThat(marks.marked()).isZero();
         assertThat(marks.written()).isEqualTo(4);
+    }
+
+    @Test
+    void aMemberIsMarkedWhileItsNodeIsTheLastOfItsZone() {
+        apply(Scene.policyOf("Enforce", THREE + "\n    survive: [{lose: {zone: 1}}]"));
+        apply(new Change.NodeGone("spare-c"));
+        run(3);
+        assertThat(marked).containsExactly("db-2");
+
+        apply(Scene.node("spare-c", "c"));
+        run(20);
+        assertThat(marked).isEmpty();
     }
 
     @Test

@@ -21,6 +21,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -63,6 +64,7 @@ abstract class GeneratingLeader {
         return new GeneratedPolicies(
                 client,
                 Presets::builtIn,
+                List.of(),
                 (kind, namespace) -> watched.in(kind, namespace),
                 new GenerationEvents(client, "test", Clock.systemUTC()),
                 () -> mayWrite,

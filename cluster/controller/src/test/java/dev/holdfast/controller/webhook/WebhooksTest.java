@@ -43,6 +43,7 @@ final class WebhooksTest {
                     Optional.empty());
 
     static final WebhookAccess ACCESS = new WebhookAccess("PEM", "/key");
+    private static final String KNOWN_INITIALIZERS = "known-initializers.holdfast.dev";
 
     static DataPlacementPolicy policy(String namespace, String name, String spec) {
         Map<?, ?> document =
@@ -90,9 +91,12 @@ final class WebhooksTest {
                                 .toList());
     }
 
+    /** The entries for the pods that the policies select. */
     private static List<Map<String, Object>> entries(
             WebhookSettings settings, DataPlacementPolicy... policies) {
-        return mutating(settings, "/pods", policies);
+        return mutating(settings, "/pods", policies).stream()
+                .filter(entry -> !KNOWN_INITIALIZERS.equals(entry.get("name")))
+                .toList();
     }
 
     /** Without the first entry, which is for policies. */
@@ -318,6 +322,29 @@ final class WebhooksTest {
                                 policy("shop", "good")))
                 .extracting(entry -> entry.get("name"))
                 .containsExactly("good.shop.pods.holdfast.dev");
+    }
+
+    @Test
+    void theEntryForKnownInitializersFailsOpenAndCoversOnlyRolesWithoutTheField() {
+        String enforced = "enforcement: Enforce, selector: {matchLabels: {app: db}}";
+        String ownField =
+                ", roles: [{name: pg, replication: {factor: 3}, initializers: {matchLabels: {job: initdb}}}]";
+
+        assertThat(
+                        mutating(
+                                SETTINGS,
+                                "/pods",
+                                policy("shop", "pg", enforced),
+                                policy("logs", "pg", enforced + ownField),
+                                policy("kube-system", "pg", enforced)))
+                .filteredOn(entry -> KNOWN_INITIALIZERS.equals(entry.get("name")))
+                .singleElement()
+                .satisfies(entry -> {
+                    assertThat(entry).containsEntry("failurePolicy", "Ignore");
+                    assertThat(String.valueOf(entry.get("namespaceSelector")))
+                            .contains("shop")
+                            .doesNotContain("logs", "kube-system");
+                });
     }
 
     @Test

@@ -160,6 +160,7 @@ public final class WorkloadManifest {
                                     List.of(),
                                     running,
                                     surges(1),
+                                    Optional.empty(),
                                     false,
                                     Optional.of(made)))
                     .filter(_ -> made.claims().isEmpty());
@@ -195,6 +196,7 @@ public final class WorkloadManifest {
                         claims,
                         leaving,
                         surges,
+                        rollingUpdate(count),
                         isPassing(),
                         Optional.empty()));
     }
@@ -247,10 +249,7 @@ public final class WorkloadManifest {
                 || !pod.differsFrom(PodAdmission.withNamespaceSelector(view, made));
     }
 
-    /**
-     * Whether a rolling update must start a new pod before it may remove an old one (see {@code
-     * ResolveFenceposts} in the deployment controller).
-     */
+    /** Whether a rolling update must start a new pod before it may remove an old one. */
     private boolean surges(int count) {
         if (id.kind().equals("DaemonSet")) {
             Field update = spec.at("updateStrategy");
@@ -259,11 +258,20 @@ public final class WorkloadManifest {
                     && surge.isPresent()
                     && share(surge, count) > 0;
         }
+        return rollingUpdate(count).filter(pace -> pace.maxUnavailable() == 0).isPresent();
+    }
+
+    /** Rounds as {@code ResolveFenceposts} of the deployment controller does. */
+    private Optional<PlannedWorkload.RollingUpdate> rollingUpdate(int count) {
         Field strategy = spec.at("strategy");
-        return isDeployment()
-                && !strategy.at("type").text().equals("Recreate")
-                && share(strategy.at("rollingUpdate").at("maxUnavailable"), count) < 1
-                && share(strategy.at("rollingUpdate").at("maxSurge"), count) > 0;
+        if (!isDeployment() || strategy.at("type").text().equals("Recreate")) {
+            return Optional.empty();
+        }
+        int surge = (int) Math.ceil(share(strategy.at("rollingUpdate").at("maxSurge"), count));
+        int unavailable = (int) share(strategy.at("rollingUpdate").at("maxUnavailable"), count);
+        return Optional.of(
+                new PlannedWorkload.RollingUpdate(
+                        surge, surge == 0 ? Math.max(1, unavailable) : unavailable));
     }
 
     /**

@@ -51,15 +51,22 @@ public record Generation(List<Outcome> policies, List<LeftOut> leftOut) {
      * Decides about the policies of a namespace, which must not be {@linkplain
      * ClusterView#isHalfRead half read}. If it is not protected, all its generated policies are to
      * be deleted.
+     *
+     * @param zones the zones that there should be, which each policy is to list; may be empty
      */
     public static Generation of(
-            ClusterView view, String namespace, List<Preset> presets, PresetResources resources) {
+            ClusterView view,
+            String namespace,
+            List<Preset> presets,
+            PresetResources resources,
+            List<String> zones) {
         Optional<Enforcement> wanted = view.protection(namespace);
         if (wanted.isEmpty()) {
             return new Generation(
                     view.generatedPolicies(namespace).stream().map(PolicyGenerator::gone).toList(),
                     List.of());
         }
-        return new PolicyGenerator(view, namespace, wanted.get(), presets, resources).generation();
+        return new PolicyGenerator(view, namespace, wanted.get(), presets, resources, zones)
+                .generation();
     }
 }

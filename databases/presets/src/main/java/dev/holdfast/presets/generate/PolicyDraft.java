@@ -63,6 +63,7 @@ final class PolicyDraft {
     private Optional<DataPlacementPolicy> stored = Optional.empty();
     private Enforcement wanted = Enforcement.Warn;
     private Optional<String> guess = Optional.empty();
+    private List<String> zones = List.of();
 
     PolicyDraft(Databases databases, String key) {
         this.databases = databases;
@@ -134,6 +135,13 @@ final class PolicyDraft {
             selector = its;
             selectorTree = PolicyTree.encodedSelector(its);
         }
+    }
+
+    /**
+     * Makes the policy list the zones that there should be, so that members wait for an empty one.
+     */
+    void listZones(List<String> expected) {
+        zones = expected;
     }
 
     Optional<DataPlacementPolicy> stored() {
@@ -237,6 +245,18 @@ final class PolicyDraft {
             }
         }
         spec.put("selector", selectorTree);
+        if (!zones.isEmpty()) {
+            spec.put(
+                    "domains",
+                    List.of(
+                            Map.of(
+                                    "name",
+                                    Domain.ZONE.name(),
+                                    "key",
+                                    Domain.ZONE.key(),
+                                    "values",
+                                    zones)));
+        }
         spec.put("roles", roles.stream().map(DraftRole::fields).toList());
         return spec;
     }
@@ -248,7 +268,7 @@ final class PolicyDraft {
     Fixed fix(ClusterView view) {
         doubtUnjudgedNeed();
         // Domain 0 of a generated policy is the zone.
-        boolean withoutZones = view.topology(generated).nodesWithValue(0) == 0;
+        boolean withoutZones = view.topology(policy()).nodesWithValue(0) == 0;
         if (withoutZones) {
             roles.forEach(DraftRole::withoutZones);
         }

@@ -42,6 +42,7 @@ final class PolicyGenerator {
     private final Enforcement enforcement;
     private final List<Preset> presets;
     private final PresetResources resources;
+    private final List<String> zones;
     private final SteadyState steadyState;
     private final GeneratedNotes notes;
 
@@ -53,7 +54,9 @@ final class PolicyGenerator {
             String namespace,
             Enforcement enforcement,
             List<Preset> presets,
-            PresetResources resources) {
+            PresetResources resources,
+            List<String> zones) {
+        this.zones = zones;
         this.view = view;
         this.namespace = namespace;
         this.enforcement = enforcement;
@@ -97,6 +100,7 @@ final class PolicyGenerator {
 
     /** Decides whether a draft replaces its stored policy now, later or not at all. */
     private Outcome of(PolicyDraft draft, ClusterView onNodes) {
+        draft.listZones(zones);
         draft.fix(onNodes.apply(new Change.PolicyPut(draft.policy())))
                 .enforce(enforcement, steadyState.wanted());
         GeneratedState state = notes.of(draft);
@@ -294,6 +298,7 @@ final class PolicyGenerator {
     private static boolean onlyLosesGoals(DataPlacementPolicy stored, DataPlacementPolicy next) {
         return goalStrength(next) < goalStrength(stored)
                 && stored.spec().selector().equals(next.spec().selector())
+                && stored.spec().domains().equals(next.spec().domains())
                 && data(stored).equals(data(next));
     }
 

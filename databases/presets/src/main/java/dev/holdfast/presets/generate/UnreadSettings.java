@@ -97,7 +97,7 @@ public final class UnreadSettings {
     private static Map<String, DataPlacementPolicy> generated(
             ClusterView view, String namespace, List<Preset> presets, PresetResources resources) {
         Map<String, DataPlacementPolicy> byName = new HashMap<>();
-        new PolicyGenerator(view, namespace, Enforcement.Warn, presets, resources)
+        new PolicyGenerator(view, namespace, Enforcement.Warn, presets, resources, List.of())
                 .generation()
                 .policies()
                 .forEach(outcome ->

@@ -2,12 +2,15 @@ package dev.holdfast.presets.generate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.testkit.PresetExamples;
 import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.KnownInitializer;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Software;
 import dev.holdfast.view.StatefulSetState;
@@ -121,5 +124,18 @@ final class NewPodsTest {
                 .allMatch(pod ->
                         PODS.members().stream()
                                 .anyMatch(looks -> looks.labels().matches(pod.labels())));
+    }
+
+    @Test
+    void theEngineKnowsTheInitializersOfTheBuiltInPresets() {
+        String key = KnownInitializer.CLOUD_NATIVE_PG_JOB.databaseKey();
+
+        assertThat(new NewPods(Presets.builtIn()).initializers())
+                .extracting(LabelSelector::keys)
+                .containsExactly(List.of(key));
+        assertThat(Presets.builtIn())
+                .filteredOn(preset -> preset.name().equals("ceph"))
+                .extracting(Preset::each)
+                .containsExactly(List.of(KnownInitializer.ROOK_CANARY.databaseKey()));
     }
 }

@@ -23,6 +23,7 @@ public final class ProtectedNamespace {
 
     public final SmallCluster cluster;
     public PresetResources resources = PresetResources.NONE;
+    public List<String> zones = List.of();
 
     public ProtectedNamespace() {
         this(PresetExamples.nodes());
@@ -78,7 +79,7 @@ public final class ProtectedNamespace {
     }
 
     public Generation generation() {
-        return Generation.of(cluster.view(), "db", Presets.builtIn(), resources);
+        return Generation.of(cluster.view(), "db", Presets.builtIn(), resources, zones);
     }
 
     /** Stores what is due at once; how many writes that took. */

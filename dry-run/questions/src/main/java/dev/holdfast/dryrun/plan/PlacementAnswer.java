@@ -152,6 +152,12 @@ final class PlacementAnswer {
                         situation, stepLimit, copies, faults(databases.view(), newPods, copies));
         PlannedState state =
                 new PlannedState(place(plan, databases, scope, policies), copies, scope, stepLimit);
+        if (!objections.isNo() && !objections.isProbable()) {
+            policies.forEach(policy ->
+                    new RolloutOrders(policy, state, applied.workloads(), situation.now())
+                            .check(objections));
+        }
+        resizing.warnOfStrandedPods(state.placed());
         placeOthers(plan, databases, state);
         doubtGuessedContainers();
         replace(plan, databases, state.atBest(), scope, policies);

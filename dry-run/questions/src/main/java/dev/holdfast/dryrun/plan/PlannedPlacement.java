@@ -23,6 +23,7 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.SchedulingConstraints;
 import dev.holdfast.view.StorageTaint;
 import dev.holdfast.view.Topology;
@@ -442,11 +443,41 @@ final class PlannedPlacement {
                                 "whether StorageClass "
                                         + name
                                         + " is thin: it has room for each new volume, but not for their sum"));
+        doubtInitializer(pod);
         PlannedVolumes volumes = new PlannedVolumes(view, objections);
         volumes.doubt(pod, plan.copies(), room);
         volumes.doubtDrivers(
                 pod, room, places.decision() instanceof PlacementDecision.ScoresAndRefusals);
         volumes.doubtSharing(pod, room);
+    }
+
+    /**
+     * A new member runs where its initializer ran, so the plan holds only if Holdfast places that.
+     */
+    private void doubtInitializer(PodState pod) {
+        if (!admission.isNew(pod) || before(pod).isPresent()) {
+            return;
+        }
+        for (PolicyMembers policy : view.policiesOf(pod)) {
+            List<Integer> roles = policy.rolesOf(pod);
+            if (roles.stream()
+                    .allMatch(role -> policy.unplacedInitializer(role, pod.labels()).isPresent())) {
+                roles.stream()
+                        .limit(1)
+                        .forEach(role ->
+                                objections.doubt(
+                                        "%s choose the places of new members, and spec.roles[%d].initializers of %s does not select them"
+                                                .formatted(
+                                                        policy.unplacedInitializer(
+                                                                        role, pod.labels())
+                                                                .orElseThrow()
+                                                                .title(),
+                                                        role,
+                                                        policy.policy().key()),
+                                        ToDo.of(
+                                                "remove initializers from the role; Holdfast then places those pods")));
+            }
+        }
     }
 
     /** Whether only taints keep a pod from a node for which it has a toleration with Gt or Lt. */

@@ -3,6 +3,7 @@ package dev.holdfast.dryrun.plan;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.scaledown.ScaleDown;
+import dev.holdfast.placement.member.ExpectedNodes;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.discovery.Databases;
@@ -21,6 +22,7 @@ import dev.holdfast.view.RoleMembers;
 import dev.holdfast.view.Rollout;
 import dev.holdfast.view.Software;
 import dev.holdfast.view.StatefulSetState;
+import dev.holdfast.whatif.Successors;
 import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,7 +136,8 @@ final class PlannedResize {
                                     protectedView,
                                     namespace,
                                     situation.presets(),
-                                    situation.resources())
+                                    situation.resources(),
+                                    zonesOfGeneratedPolicies(after))
                             .policies()) {
                 if (outcome.now().isPresent()
                         && (outcome.stored().isPresent() || enforced.contains(namespace))) {
@@ -149,6 +152,15 @@ final class PlannedResize {
             }
         }
         return regenerated;
+    }
+
+    /** A plan does not read Holdfast's configuration, but all generated policies list its zones. */
+    private static List<String> zonesOfGeneratedPolicies(ClusterView view) {
+        return view.allPolicies().stream()
+                .filter(members -> members.policy().generatedState().isPresent())
+                .map(ExpectedNodes::listed)
+                .findFirst()
+                .orElse(List.of());
     }
 
     private static boolean isEnforced(ClusterView view, String namespace) {
@@ -193,6 +205,50 @@ final class PlannedResize {
         } else if (answer.allowed() || !goesOneByOne(view, statefulSet, leaving.size())) {
             objections.refuse(FEWER, answer);
         }
+    }
+
+    /**
+     * Warns of pods that run on after a scale-down, but could not start again. kube-scheduler
+     * checks a hard spread constraint only when it binds a pod.
+     *
+     * @param after the cluster without the pods that are {@link #gone}
+     */
+    void warnOfStrandedPods(ClusterView after) {
+        List<PodState> staying =
+                gone.stream()
+                        .map(PodState::namespace)
+                        .distinct()
+                        .flatMap(namespace -> after.pods(namespace).stream())
+                        .filter(pod -> !pod.simulated() && countsRemovedPods(pod))
+                        .sorted(PlacementAnswer.IN_TURN)
+                        .toList();
+        if (staying.isEmpty()) {
+            return;
+        }
+        Successors before = new Successors(situation.view(), _ -> false);
+        Successors then = new Successors(after, _ -> false);
+        List<String> stranded = new ArrayList<>();
+        for (PodState pod : staying) {
+            if (!stepLimit.hasPlenty()) {
+                break;
+            }
+            stepLimit.countNodeTests(after, pod, after.nodeCount());
+            if (then.staysPending(pod).isPresent() && before.staysPending(pod).isEmpty()) {
+                stranded.add(pod.name());
+            }
+        }
+        if (!stranded.isEmpty()) {
+            objections.note(
+                    "After the scale-down, %s would stay Pending after a restart: the topologySpreadConstraints then allow no node that the pod can use. Relax them first, or keep as many pods in each zone."
+                            .formatted(Wording.names(stranded)));
+        }
+    }
+
+    private boolean countsRemovedPods(PodState pod) {
+        return pod.needs().spread().stream()
+                .anyMatch(spread ->
+                        gone.stream()
+                                .anyMatch(removed -> spread.selector().matches(removed.labels())));
     }
 
     private Databases databases(ClusterView view) {

@@ -4,7 +4,9 @@ import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.quorum.Shortfall;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 
 /**
  * How well a database would survive with a member on one node. A greater value is a better node.
@@ -69,6 +71,16 @@ public record PlaceValue(boolean split, List<GoalValue> goals, boolean away)
     /** Whether all goals hold, and the rack is not split. */
     boolean keepsAll() {
         return !split && goals.stream().allMatch(goal -> goal.result == Result.HOLD);
+    }
+
+    /** Returns the first goal that holds here, and does not in another value of the same member. */
+    public Optional<Goal> firstGoalLostIn(PlaceValue other) {
+        return IntStream.range(0, goals.size())
+                .filter(i ->
+                        goals.get(i).result == Result.HOLD
+                                && other.goals.get(i).result != Result.HOLD)
+                .mapToObj(i -> goals.get(i).goal)
+                .findFirst();
     }
 
     /** The least margin of all goals, in units. */

@@ -45,6 +45,13 @@ public final class RankedPlaces {
     }
 
     /**
+     * Evaluates the goals with the member on one node, whatever the filters say about that node.
+     */
+    public static Optional<PlaceValue> valueAt(MemberToPlace member, int node, long maxWork) {
+        return new Goals(member).with(node, maxWork);
+    }
+
+    /**
      * Evaluates the goals.
      *
      * @param filtered grouped also by {@link #reads}

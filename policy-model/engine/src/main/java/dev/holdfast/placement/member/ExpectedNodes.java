@@ -8,7 +8,6 @@ import dev.holdfast.replica.RoleContext;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeAffinity;
-import dev.holdfast.view.NodeClasses;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
@@ -17,13 +16,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Makes up the nodes that an autoscaler may add in the zones that a policy lists. If such a node
@@ -33,40 +30,17 @@ import org.jspecify.annotations.Nullable;
  * outermost failure domain.
  */
 public final class ExpectedNodes {
-    private static final String REGION = "topology.kubernetes.io/region";
 
     private final List<Domain> domains;
     private final PodState pod;
 
-    /** Labels whose value is the zone. Storage drivers have keys of their own. */
-    private final Set<String> zoneKeys = new HashSet<>();
+    private final ZoneLabels known;
 
-    private final Map<String, String> region = new HashMap<>();
-
-    /** Learns the labels of a new node from one node of each group of similar nodes. */
+    /** Learns the labels of a new node from the nodes that exist. */
     public ExpectedNodes(ClusterView view, PolicyMembers policy, PodState pod) {
         this.domains = policy.policy().spec().domains();
         this.pod = pod;
-        zoneKeys.add(domains.getFirst().key());
-        NodeClasses classes = view.classes(policy.policy());
-        for (int nodeClass = 0; nodeClass < classes.count(); nodeClass++) {
-            int[] ids = classes.nodes(nodeClass);
-            @Nullable NodeState node = ids.length == 0 ? null : view.node(ids[0]);
-            if (node != null) {
-                learn(node.labels());
-            }
-        }
-    }
-
-    private void learn(Map<String, String> labels) {
-        @Nullable String zone = labels.get(domains.getFirst().key());
-        labels.forEach((key, value) -> {
-            if (value.equals(zone)) {
-                zoneKeys.add(key);
-            } else if (key.equals(REGION)) {
-                region.put(key, value);
-            }
-        });
+        this.known = ZoneLabels.of(view, domains.getFirst().key());
     }
 
     /**
@@ -167,7 +141,7 @@ public final class ExpectedNodes {
         // No real node has a space in its name.
         String name = "new " + zone + " " + suffix;
         Map<String, String> fixedLabels = new HashMap<>();
-        zoneKeys.forEach(key -> fixedLabels.put(key, zone));
+        known.keys().forEach(key -> fixedLabels.put(key, zone));
         fixedLabels.put(Domain.NODE.key(), name);
         NodeAffinity affinity = pod.constraints().affinity();
         for (NodeAffinity.Term term : affinity.terms()) {
@@ -181,7 +155,7 @@ public final class ExpectedNodes {
 
     private NodeState labelled(
             String name, Map<String, String> wantedLabels, Map<String, String> fixedLabels) {
-        Map<String, String> labels = new HashMap<>(region);
+        Map<String, String> labels = new HashMap<>(known.region());
         domains.forEach(domain -> labels.put(domain.key(), "new node"));
         labels.putAll(wantedLabels);
         labels.putAll(fixedLabels);

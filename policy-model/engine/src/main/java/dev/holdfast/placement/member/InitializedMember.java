@@ -1,11 +1,11 @@
 package dev.holdfast.placement.member;
 
-import dev.holdfast.policy.LabelSelector;
+import dev.holdfast.replica.RoleContext;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.KnownInitializer;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The member by whose rules an initializer pod is placed. An initializer, such as CloudNativePG's
- * initdb Job, mounts a member's claim first, and so decides where the volume is created. It does
- * not count as a member itself.
+ * initdb Job, mounts a member's claim first, and so decides where the volume is created. Rook's
+ * canary only finds the member's node. Neither counts as a member itself.
  *
  * @param member the pending member that mounts the claim, or one with the labels of job and claim
  * @param roles the indices of its roles; empty when the pod initialises nobody
@@ -36,14 +36,8 @@ public record InitializedMember(PodState member, List<Integer> roles) {
     }
 
     private static InitializedMember of(ClusterView view, PolicyMembers policy, PodState pod) {
-        List<Integer> initializedRoles = new ArrayList<>();
-        for (int i = 0; i < policy.roles().size(); i++) {
-            Optional<LabelSelector> selector = policy.roles().get(i).role().initializers();
-            if (selector.filter(each -> each.matches(pod.labels())).isPresent()) {
-                initializedRoles.add(i);
-            }
-        }
-        if (initializedRoles.isEmpty() || pod.claims().isEmpty() || pod.finished()) {
+        List<Integer> initializedRoles = policy.rolesInitializedBy(pod);
+        if (initializedRoles.isEmpty() || pod.finished()) {
             return new InitializedMember(pod, List.of());
         }
         PodState member = existing(policy, pod).orElseGet(() -> future(view, pod));
@@ -62,14 +56,35 @@ public record InitializedMember(PodState member, List<Integer> roles) {
                 .findFirst();
     }
 
-    /** The member to come: named after the claim, with the labels of the job and the claim. */
+    /**
+     * Returns the monitors to come for which other canaries stand. Rook keeps all canaries until
+     * each has a node, and only then makes the monitors.
+     *
+     * @param member the member that is being placed
+     */
+    static List<PodState> ofOtherCanaries(RoleContext role, PodState member) {
+        ClusterView view = role.view();
+        // The member of a canary has no owner, unlike a monitor that exists.
+        if (member.owner().isPresent()
+                || !KnownInitializer.ofMember(member.labels())
+                        .equals(Optional.of(KnownInitializer.ROOK_CANARY))) {
+            return List.of();
+        }
+        return view.pods(member.namespace(), KnownInitializer.CANARIES).stream()
+                .filter(canary -> !canary.terminating() && !canary.finished())
+                .filter(canary ->
+                        role.policy().rolesInitializedBy(canary).contains(role.roleIndex()))
+                .filter(canary -> existing(role.policy(), canary).isEmpty())
+                .map(canary -> future(view, canary))
+                .toList();
+    }
+
+    /**
+     * The member to come: named after the claim, with the labels of the initializer and the claim.
+     */
     private static PodState future(ClusterView view, PodState pod) {
-        PodState.Mount first = pod.claims().getFirst();
-        String template = first.volume() + "-";
         String name =
-                first.claim().startsWith(template)
-                        ? first.claim().substring(template.length())
-                        : first.claim();
+                pod.claims().stream().findFirst().map(InitializedMember::podOf).orElse(pod.name());
         Map<String, String> labels = new HashMap<>(pod.labels());
         for (PodState.Mount mount : pod.claims()) {
             @Nullable ClaimState claim = view.claim(pod.namespace(), mount.claim());
@@ -79,8 +94,18 @@ public record InitializedMember(PodState member, List<Integer> roles) {
         }
         return pod.with(member -> {
             member.name = name;
-            member.labels = labels;
+            member.labels =
+                    KnownInitializer.of(pod)
+                            .map(known -> known.memberLabels(labels))
+                            .orElse(labels);
             member.owner = Optional.empty();
         });
+    }
+
+    private static String podOf(PodState.Mount mount) {
+        String template = mount.volume() + "-";
+        return mount.claim().startsWith(template)
+                ? mount.claim().substring(template.length())
+                : mount.claim();
     }
 }

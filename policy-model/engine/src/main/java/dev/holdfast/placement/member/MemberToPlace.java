@@ -9,6 +9,7 @@ import dev.holdfast.view.PolicyMembers;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +82,34 @@ public record MemberToPlace(
                 firstExpected,
                 now,
                 /* countsPending= */ false);
+    }
+
+    /**
+     * Returns this member as if the {@link OutgoingPods} of its replica groups were gone, or empty
+     * if there are none.
+     */
+    public Optional<MemberToPlace> afterRollout() {
+        List<OwnGroup> lasting = new ArrayList<>();
+        boolean rolling = false;
+        for (OwnGroup group : groups) {
+            Optional<OtherMembers> others = group.others().afterRollout(pod, now);
+            rolling |= others.isPresent();
+            lasting.add(new OwnGroup(group.context(), pod, others.orElse(group.others())));
+        }
+        return rolling
+                ? Optional.of(
+                        new MemberToPlace(
+                                view,
+                                policy,
+                                pod,
+                                lasting,
+                                nodes,
+                                volumes,
+                                DatabaseOnNodes.of(lasting, pod),
+                                firstExpected,
+                                now,
+                                countsPending))
+                : Optional.empty();
     }
 
     public RoleContext firstRole() {

@@ -65,6 +65,9 @@ public record OtherMembers(String group, List<Placed> placed, List<PodState> wai
 
     private static OtherMembers of(RoleContext role, PodNodes nodes, PodState pod, String group) {
         List<PodState> others = role.members().membersOf(group);
+        InitializedMember.ofOtherCanaries(role, pod).stream()
+                .filter(monitor -> role.members().groupsOf(monitor).contains(group))
+                .forEach(others::add);
         others.removeIf(other -> other.name().equals(pod.name()));
         others.sort(Comparator.comparing(PodState::name));
         List<PodState> sameData =
@@ -164,6 +167,29 @@ public record OtherMembers(String group, List<Placed> placed, List<PodState> wai
         }
         copies.removeIf(node -> !role.isAlive(node));
         return copies.size() == 1 ? new Spot.OnNode(copies.iterator().next()) : null;
+    }
+
+    /**
+     * Returns these members without the {@link OutgoingPods}, or empty if there are none.
+     *
+     * @param pod the member that is being placed
+     * @param now seconds since the epoch
+     */
+    Optional<OtherMembers> afterRollout(PodState pod, long now) {
+        List<PodState> all = new ArrayList<>(waiting);
+        placed.forEach(other -> all.add(other.pod));
+        Set<String> outgoing = OutgoingPods.among(all, pod, now);
+        return outgoing.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new OtherMembers(
+                                group,
+                                placed.stream()
+                                        .filter(other -> !outgoing.contains(other.pod.name()))
+                                        .toList(),
+                                waiting.stream()
+                                        .filter(other -> !outgoing.contains(other.name()))
+                                        .toList()));
     }
 
     /**

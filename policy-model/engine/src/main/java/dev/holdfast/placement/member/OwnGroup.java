@@ -35,11 +35,12 @@ public record OwnGroup(RoleContext context, PodState pod, OtherMembers others) {
     }
 
     /**
-     * Counts the other members in a node's domain, without a terminating pod that this pod
-     * replaces.
+     * Counts the other members in a node's domain that pass a test, without a terminating pod that
+     * this pod replaces.
      */
-    public int peers(int domain, int node) {
-        return membersNear(domain, node, other -> !precedes(other.pod()));
+    public int peers(int domain, int node, Predicate<PodState> counts) {
+        return membersNear(
+                domain, node, other -> !precedes(other.pod()) && counts.test(other.pod()));
     }
 
     /** Whether another member is terminating, and this pod is its replacement. */

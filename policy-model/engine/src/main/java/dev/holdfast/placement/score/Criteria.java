@@ -20,9 +20,11 @@ public final class Criteria {
                     new SurvivalGoals(),
                     new WeightOfLocality(),
                     new DistanceFromSiblings(),
+                    new StoppedRollout(),
                     new Copies(),
                     new PendingSiblings(),
-                    new RoomForCopy());
+                    new RoomForCopy(),
+                    new FirstOrdinals());
 
     private final ScoredPod pod;
     private final List<Prepared<?>> measures = new ArrayList<>();
@@ -30,13 +32,13 @@ public final class Criteria {
     private final Optional<VolumeInUse> inUse;
 
     private record Prepared<V extends Comparable<V>>(
-            Criterion<V> criterion, Criterion.Measure<V> measure) {
+            Criterion<V> criterion, Criterion.Measure<V> measure, int lead) {
         static <V extends Comparable<V>> Prepared<V> of(Criterion<V> criterion, ScoredPod pod) {
-            return new Prepared<>(criterion, criterion.measure(pod));
+            return new Prepared<>(criterion, criterion.measure(pod), criterion.lead(pod));
         }
 
         NodeScore.Value<V> on(int node) {
-            return new NodeScore.Value<>(criterion, measure.value().apply(node));
+            return new NodeScore.Value<>(criterion, measure.value().apply(node), lead);
         }
     }
 

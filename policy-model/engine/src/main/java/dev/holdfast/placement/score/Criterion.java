@@ -46,6 +46,14 @@ interface Criterion<V extends Comparable<V>> {
     }
 
     /**
+     * Returns by how many of the extender's ten points a node leads that wins by this criterion.
+     * Not asked if it {@link #isAboutCopies}.
+     */
+    default int lead(ScoredPod pod) {
+        return Points.USUAL_LEAD;
+    }
+
+    /**
      * Whether {@code dataLocality.weight} says how far a node leads that wins only by such
      * criteria.
      */

@@ -5,9 +5,11 @@ import dev.holdfast.placement.nodes.NodeTrait;
 import dev.holdfast.placement.siblings.SiblingNodes;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.Spread;
+import dev.holdfast.view.PodState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Prefers the nodes with fewer pods that the pod should stay apart from, and then the zones and
@@ -40,7 +42,7 @@ final class DistanceFromSiblings implements Criterion<DistanceFromSiblings.Near>
         return new Measure<>(
                 reads,
                 node -> {
-                    Near members = members(groups, node);
+                    Near members = members(groups, node, _ -> true);
                     return new Near(
                             members.onNode + siblings.onNodes().getOrDefault(node, 0),
                             members.around + siblings.inZoneOf(node));
@@ -53,14 +55,20 @@ final class DistanceFromSiblings implements Criterion<DistanceFromSiblings.Near>
     }
 
     @Override
+    public int lead(ScoredPod pod) {
+        return pod.midRollout().isPresent() ? Points.ROLLOUT_LEAD : Points.USUAL_LEAD;
+    }
+
+    @Override
     public Near none() {
         return new Near(0, 0);
     }
 
     /**
-     * Counts the other members for each spread that is only preferred. A required one is a filter.
+     * Counts those other members that pass a test, for each spread that is only preferred. A
+     * required one is a filter.
      */
-    private static Near members(List<OwnGroup> groups, int node) {
+    static Near members(List<OwnGroup> groups, int node, Predicate<PodState> counts) {
         int onNode = 0;
         int around = 0;
         for (OwnGroup group : groups) {
@@ -69,7 +77,7 @@ final class DistanceFromSiblings implements Criterion<DistanceFromSiblings.Near>
                 int count =
                         spread.mode() == Spread.Mode.Required || domain < 0
                                 ? 0
-                                : group.peers(domain, node);
+                                : group.peers(domain, node, counts);
                 if (spread.domain().equals(Domain.NODE_NAME)) {
                     onNode += count;
                 } else {

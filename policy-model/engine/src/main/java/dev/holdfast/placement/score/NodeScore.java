@@ -3,6 +3,7 @@ package dev.holdfast.placement.score;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -30,10 +31,10 @@ public record NodeScore(Tier tier, List<Value<?>> values, int weight)
         VOLUME_IN_USE
     }
 
-    /** What one criterion has found on a node. */
-    record Value<V extends Comparable<V>>(Criterion<V> criterion, V found) {
+    /** What one criterion has found on a node, and its {@link Criterion#lead}. */
+    record Value<V extends Comparable<V>>(Criterion<V> criterion, V found, int lead) {
         static <V extends Comparable<V>> Value<V> none(Criterion<V> criterion) {
-            return new Value<>(criterion, criterion.none());
+            return new Value<>(criterion, criterion.none(), Points.USUAL_LEAD);
         }
 
         boolean excludes() {
@@ -63,12 +64,17 @@ public record NodeScore(Tier tier, List<Value<?>> values, int weight)
         return order;
     }
 
-    /** Whether two scores are equal in all criteria that are not about copies. */
-    boolean differsOnlyByCopiesFrom(NodeScore other) {
+    /**
+     * Returns the lead of the first criterion that tells two scores apart and is not about copies.
+     * Empty if they differ only by copies.
+     */
+    OptionalInt leadApartFromCopies(NodeScore other) {
         return IntStream.range(0, values.size())
-                .allMatch(i ->
-                        values.get(i).criterion.isAboutCopies()
-                                || values.get(i).compareWith(other.values.get(i)) == 0);
+                .filter(i ->
+                        !values.get(i).criterion.isAboutCopies()
+                                && values.get(i).compareWith(other.values.get(i)) != 0)
+                .map(i -> values.get(i).lead)
+                .findFirst();
     }
 
     /** Returns all in which this node is better than another; empty if it is not the better one. */

@@ -20,7 +20,16 @@ public final class Points {
      * makes</a> 150 of its own points of that: more than a full node loses, and less than a
      * preferred affinity gives.
      */
-    private static final int LEAD = 3;
+    static final int USUAL_LEAD = 3;
+
+    /**
+     * The lead during a rolling update. It also outweighs the up to 200 points of a pod's own soft
+     * spread constraint or anti-affinity, which count the old pods.
+     */
+    static final int ROLLOUT_LEAD = 6;
+
+    /** The lead that any soft spread constraint outweighs. */
+    static final int SMALLEST_LEAD = 1;
 
     private Points() {}
 
@@ -59,8 +68,7 @@ public final class Points {
     }
 
     private static int lead(NodeScore best, NodeScore other) {
-        return best.differsOnlyByCopiesFrom(other)
-                ? Math.ceilDiv(LEAD * best.weight(), DataLocality.DEFAULT.weight())
-                : LEAD;
+        return best.leadApartFromCopies(other)
+                .orElse(Math.ceilDiv(USUAL_LEAD * best.weight(), DataLocality.DEFAULT.weight()));
     }
 }

@@ -30,6 +30,7 @@ import java.util.Set;
  *
  * @param weight the {@code dataLocality.weight} of its role, or the default
  * @param member present for a member of a policy
+ * @param midRollout the member with the old pods of a rolling update counted, if there are any
  * @param copies those that it should run beside
  * @param siblings for a member only the expected nodes of pending members, since its groups have
  *     the others
@@ -40,6 +41,7 @@ public record ScoredPod(
         NodeSites sites,
         int weight,
         Optional<OfPolicy> member,
+        Optional<OfPolicy> midRollout,
         CurrentCopies copies,
         Peers.Plan siblings) {
     /** A member, and how its goals turn out on each node. */
@@ -83,6 +85,7 @@ public record ScoredPod(
                 sites,
                 DataLocality.DEFAULT.weight(),
                 Optional.empty(),
+                Optional.empty(),
                 copies,
                 peers.plan(placed, /* hasLedger= */ false));
     }
@@ -95,7 +98,8 @@ public record ScoredPod(
     }
 
     /** Describes a member. Its siblings are the other members of its first replica group. */
-    public static ScoredPod ofMember(MemberToPlace member, RankedPlaces places) {
+    public static ScoredPod ofMember(
+            MemberToPlace member, RankedPlaces places, Optional<OfPolicy> midRollout) {
         OwnGroup group = member.groups().getFirst();
         RoleContext role = group.context();
         NodeSites sites = NodeSites.of(member.view(), role.topology().domains());
@@ -106,6 +110,7 @@ public record ScoredPod(
                 sites,
                 role.role().dataLocality().weight(),
                 Optional.of(new OfPolicy(member, places)),
+                midRollout,
                 copies,
                 copies.isEmpty()
                         ? new Peers.Plan(0, () -> new SiblingNodes(sites, List.of(), Set.of()))

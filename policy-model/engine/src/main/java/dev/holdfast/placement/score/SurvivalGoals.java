@@ -27,7 +27,10 @@ final class SurvivalGoals implements Criterion<SurvivalGoals.Outcome> {
         if (pod.member().isEmpty()) {
             return Measure.always(new Outcome(1, 0));
         }
-        RankedPlaces places = pod.member().get().places();
+        return measure(pod.member().get().places());
+    }
+
+    Measure<Outcome> measure(RankedPlaces places) {
         return new Measure<>(
                 places.traits(),
                 node ->
@@ -44,6 +47,11 @@ final class SurvivalGoals implements Criterion<SurvivalGoals.Outcome> {
         return !excludes(other) && (value.rank > other.rank || value.margin > other.margin)
                 ? Optional.of(Preference.MARGIN)
                 : Optional.empty();
+    }
+
+    @Override
+    public int lead(ScoredPod pod) {
+        return pod.midRollout().isPresent() ? Points.ROLLOUT_LEAD : Points.USUAL_LEAD;
     }
 
     @Override

@@ -23,7 +23,8 @@ final class GroupedGoalsTest {
                         if (placement.filtered().refusal(id).isEmpty()) {
                             assertThat(placement.places().valueOf(id))
                                     .as(node.name())
-                                    .isEqualTo(new Goals(member).with(id, Long.MAX_VALUE));
+                                    .isEqualTo(
+                                            new Goals(placement.member()).with(id, Long.MAX_VALUE));
                         }
                     }
                 });

@@ -1,0 +1,112 @@
+package dev.holdfast.view;
+
+import dev.holdfast.policy.LabelSelector;
+import dev.holdfast.policy.LabelSelector.Operator;
+import dev.holdfast.policy.LabelSelector.Requirement;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The pods by which well-known operators choose a member's place before that member exists. A role
+ * without {@code initializers} places them as that member. They never count as members themselves.
+ *
+ * <p>Each constant belongs to a built-in preset, and a test compares the two. They are not read
+ * from the presets, because the first such pod comes before there is a database to recognize.
+ *
+ * @param title names these pods in a message
+ * @param databaseKey the label whose value tells one database from another
+ * @param common the labels of both the members and these pods
+ * @param memberLabel the label that only the members have
+ * @param ownLabel a label that only these pods have
+ */
+public record KnownInitializer(
+        String title,
+        String databaseKey,
+        Map<String, String> common,
+        Map.Entry<String, String> memberLabel,
+        Map.Entry<String, String> ownLabel) {
+    /** A Job that fills an instance's claims: {@code pkg/specs/jobs.go} of CloudNativePG. */
+    public static final KnownInitializer CLOUD_NATIVE_PG_JOB =
+            new KnownInitializer(
+                    "CloudNativePG's Jobs",
+                    "cnpg.io/cluster",
+                    Map.of(),
+                    Map.entry("cnpg.io/podRole", "instance"),
+                    Map.entry("cnpg.io/jobRole", "join"));
+
+    /**
+     * The pod that finds a node for a Ceph monitor: {@code scheduleMonitor} of Rook. Rook gives it
+     * 150 s and then makes a new one, so it never waits for a better node.
+     */
+    public static final KnownInitializer ROOK_CANARY =
+            new KnownInitializer(
+                    "Rook's canary pods",
+                    "rook_cluster",
+                    Map.of("app", "rook-ceph-mon"),
+                    Map.entry("mon_daemon", "true"),
+                    Map.entry("mon_canary", "true"));
+
+    /** Selects the canaries, by their labels alone. */
+    public static final LabelSelector CANARIES =
+            new LabelSelector(
+                    ROOK_CANARY.common,
+                    List.of(
+                            new Requirement(
+                                    ROOK_CANARY.ownLabel.getKey(), Operator.Exists, List.of())));
+
+    public static boolean isCanary(PodState pod) {
+        return pod.labels().containsKey(ROOK_CANARY.ownLabel.getKey())
+                && CANARIES.matches(pod.labels());
+    }
+
+    /** Returns which of the known initializers a pod is. */
+    public static Optional<KnownInitializer> of(PodState pod) {
+        if (isCanary(pod)) {
+            return Optional.of(ROOK_CANARY);
+        }
+        return Optional.of(CLOUD_NATIVE_PG_JOB)
+                .filter(job ->
+                        pod.isOwnedBy("Job")
+                                && !pod.claims().isEmpty()
+                                && pod.labels().containsKey(job.databaseKey));
+    }
+
+    /** Returns the initializer that chooses the place of a member with these labels. */
+    public static Optional<KnownInitializer> ofMember(Map<String, String> labels) {
+        // Old monitors lack the label mon_daemon.
+        if (labels.entrySet().containsAll(ROOK_CANARY.common.entrySet())) {
+            return Optional.of(ROOK_CANARY);
+        }
+        return Optional.of(CLOUD_NATIVE_PG_JOB)
+                .filter(job -> labels.entrySet().contains(job.memberLabel));
+    }
+
+    /** Returns the labels of the member whose place a pod with these labels chooses. */
+    public Map<String, String> memberLabels(Map<String, String> ofInitializer) {
+        return replaced(ofInitializer, ownLabel, memberLabel);
+    }
+
+    /** Returns the labels of the pod that chooses the place of a member with these labels. */
+    Map<String, String> initializerLabels(Map<String, String> ofMember) {
+        return replaced(ofMember, memberLabel, ownLabel);
+    }
+
+    private static Map<String, String> replaced(
+            Map<String, String> labels,
+            Map.Entry<String, String> old,
+            Map.Entry<String, String> with) {
+        Map<String, String> changed = new HashMap<>(labels);
+        changed.remove(old.getKey());
+        changed.put(with.getKey(), with.getValue());
+        return changed;
+    }
+
+    /** Whether a member is of the same database as a pod with these labels. */
+    boolean isOfSameDatabase(PodState member, Map<String, String> ofInitializer) {
+        return ofMember(member.labels()).equals(Optional.of(this))
+                && Objects.equals(member.labels().get(databaseKey), ofInitializer.get(databaseKey));
+    }
+}
