@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.app.Run;
 import dev.holdfast.e2e.fixture.Installed;
+import dev.holdfast.e2e.fixture.Terminal;
 import dev.holdfast.harness.CloudNativePg;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -74,6 +77,23 @@ class CloudNativePgKT {
         assertThat(survive().exitCode()).isZero();
         cluster.kubectl("delete", "-n=blog", "clusters.postgresql.cnpg.io/pay").orThrow();
         cluster.in("blog").awaitPods(List::isEmpty, "the pods are gone");
+    }
+
+    @Test
+    @Order(1)
+    void thePolicyOfTheReadmePutsTheDisksIntoThreeZones() throws IOException {
+        String readme = Files.readString(Terminal.ROOT.resolve("README.md"));
+        int start = readme.indexOf("apiVersion: holdfast.dev/");
+        cluster.kubectl("create", "namespace", "db").orThrow();
+        holdfast.apply("db", readme.substring(start, readme.indexOf("```", start)));
+
+        Database withOwnPolicy = Database.createIn(cluster, "db", SPEC);
+
+        withOwnPolicy.awaitHealthy(3);
+        assertThat(withOwnPolicy.zones()).containsExactlyInAnyOrder("a", "b", "c");
+        cluster.kubectl("delete", "-n=db", "clusters.postgresql.cnpg.io/pay", "dpp/postgres")
+                .orThrow();
+        cluster.in("db").awaitPods(List::isEmpty, "the pods are gone");
     }
 
     @Test

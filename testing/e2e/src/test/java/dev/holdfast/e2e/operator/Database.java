@@ -13,6 +13,22 @@ import tools.jackson.databind.JsonNode;
 
 /** A {@code Cluster} of CloudNativePG with the name {@code pay}, in a protected namespace. */
 record Database(Cluster cluster, String namespace) {
+    private static final String PROTECTED_NAMESPACE =
+            """
+            apiVersion: v1
+            kind: Namespace
+            metadata: {name: %s, labels: {holdfast.dev/protect: Enforce}}
+            ---
+            """;
+    private static final String CLUSTER =
+            """
+            apiVersion: postgresql.cnpg.io/v1
+            kind: Cluster
+            metadata: {name: pay}
+            spec:
+              instances: 3
+            """;
+
     /**
      * Makes the namespace and the database in one step.
      *
@@ -20,20 +36,13 @@ record Database(Cluster cluster, String namespace) {
      */
     static Database create(Cluster cluster, String namespace, String spec) {
         cluster.in(namespace)
-                .apply(
-                        """
-                        apiVersion: v1
-                        kind: Namespace
-                        metadata: {name: %s, labels: {holdfast.dev/protect: Enforce}}
-                        ---
-                        apiVersion: postgresql.cnpg.io/v1
-                        kind: Cluster
-                        metadata: {name: pay}
-                        spec:
-                          instances: 3
-                        %s
-                        """
-                                .formatted(namespace, spec.indent(2)));
+                .apply(PROTECTED_NAMESPACE.formatted(namespace) + CLUSTER + spec.indent(2));
+        return new Database(cluster, namespace);
+    }
+
+    /** Makes the database in a namespace that exists. */
+    static Database createIn(Cluster cluster, String namespace, String spec) {
+        cluster.in(namespace).apply(CLUSTER + spec.indent(2));
         return new Database(cluster, namespace);
     }
 

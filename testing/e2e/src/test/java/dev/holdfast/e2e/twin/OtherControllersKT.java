@@ -171,6 +171,23 @@ final class OtherControllersKT {
     }
 
     @Test
+    void aMemberOnTheLastNodeOfItsZoneIsMarkedForClusterAutoscaler() {
+        Tenant tenant = tenant(Mode.Off);
+        List<String> nodes = cluster.addZones(1);
+        tenant.holdfast().enforce(tenant.namespace(), List.of("db"));
+        String member =
+                "db-"
+                        + tenant.holdfast()
+                                .startThreeMembers(tenant.namespace())
+                                .indexOf(nodes.getLast());
+        tenant.awaitHints(member, "cluster-autoscaler");
+
+        cluster.addNodes("c", 1);
+
+        tenant.awaitHints(member, "");
+    }
+
+    @Test
     void aPodThatAskedForBinPackingGetsTheFullerNodeWithACopy() {
         Tenant tenant = tenant(Mode.Locality);
         List<String> nodes = cluster.addZones(1);
