@@ -82,7 +82,7 @@ public final class Placement {
 
     /**
      * Evaluates the goals of one policy with a member on a node, also on one that it would be
-     * refused. Empty if that takes too much work.
+     * refused. The old pods of a rolling update count. Empty if that takes too much work.
      *
      * @param policyKey {@code namespace/name} of a policy in which the pod has a role
      */
@@ -96,8 +96,7 @@ public final class Placement {
                         InitializedMember.placing(view, policy, pod),
                         List.of(),
                         now.getEpochSecond());
-        return RankedPlaces.valueAt(
-                member.afterRollout().orElse(member), view.nodeId(node), WorkLimit.FULL.units);
+        return RankedPlaces.valueAt(member, view.nodeId(node), WorkLimit.FULL.units);
     }
 
     /** Returns the {@link NodeScorer#dataNodes} of a member, without the work of a decision. */

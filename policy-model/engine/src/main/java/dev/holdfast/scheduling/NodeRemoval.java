@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -171,10 +172,19 @@ public final class NodeRemoval {
 
     private Outcome outcome(ClusterView before, ClusterView after) {
         List<NodeState> allowed = allowedNodes(after, successor).limit(MAX_TARGETS).toList();
-        // Holdfast allows only nodes on which the goals turn out alike, so one stands for all.
-        return new Outcome(
-                allowed,
-                allowed.stream().findFirst().flatMap(node -> lostGoal(before, after, node)));
+        // A rolling update is placed without its old pods, but may stop with them. Otherwise the
+        // goals turn out alike on all allowed nodes, and one stands for all.
+        List<NodeState> keeping =
+                Placement.takesLesserNode(after, successor, now)
+                        ? allowed.stream()
+                                .filter(node -> lostGoal(before, after, node).isEmpty())
+                                .toList()
+                        : List.of();
+        return keeping.isEmpty()
+                ? new Outcome(
+                        allowed,
+                        allowed.stream().findFirst().flatMap(node -> lostGoal(before, after, node)))
+                : new Outcome(keeping, Optional.empty());
     }
 
     /** Returns the pods that a StatefulSet is about to create in the member's replica groups. */
@@ -197,7 +207,14 @@ public final class NodeRemoval {
      */
     private Stream<NodeState> allowedNodes(ClusterView state, PodState pending) {
         NodeFilter filter = Placement.decide(state, pending, now).objections();
-        return IntStream.of(view.matching(pending.constraints().affinity()))
+        int[] ids = view.matching(pending.constraints().affinity());
+        // Each attempt begins elsewhere, so that the autoscaler's retries find a node with room.
+        int start =
+                ids.length > MAX_TARGETS
+                        ? new SplittableRandom(now.getEpochSecond()).nextInt(ids.length)
+                        : 0;
+        return IntStream.range(0, ids.length)
+                .map(i -> ids[(start + i) % ids.length])
                 .filter(id -> state.node(id) != null && filter.refusal(id).isEmpty())
                 .mapToObj(id -> requireNonNull(state.node(id)))
                 .filter(node -> NodeFit.admits(state, pending, node));
@@ -245,7 +262,7 @@ public final class NodeRemoval {
                 outcome.lostGoal.orElseGet(() ->
                         outcome.allowed.isEmpty()
                                 ? "no node would be left that the pod can use and its policy allows"
-                                : "the pod would wait, because the other nodes that its policy allows are full (%s)"
+                                : "the pod would wait, because the nodes that its policy allows and that were checked are full (%s)"
                                         .formatted(Wording.names(targets())));
         return Reason.of(
                 ReasonCode.NODE_NEEDED,

@@ -4,6 +4,7 @@ import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.replica.ClaimOwner;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.KnownInitializer;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.StatefulSetState;
@@ -44,7 +45,11 @@ public record StoppedDatabase(List<String> claims) {
 
     /** CloudNativePG's claims lack a label of its members, and have those of its initializers. */
     private static boolean isOf(ClusterView view, PolicyMembers policy, ClaimState claim) {
-        return policy.policy().spec().selector().matches(claim.labels())
+        LabelSelector members = policy.policy().spec().selector();
+        KnownInitializer job = KnownInitializer.CLOUD_NATIVE_PG_JOB;
+        return members.matches(claim.labels())
+                || (claim.labels().containsKey(job.databaseKey())
+                        && members.matches(job.memberLabels(claim.labels())))
                 || policy.roles().stream()
                         .flatMap(role -> role.role().initializers().stream())
                         .anyMatch(selector -> selector.matches(claim.labels()))

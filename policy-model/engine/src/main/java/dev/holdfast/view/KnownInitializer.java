@@ -71,7 +71,8 @@ public record KnownInitializer(
                 .filter(job ->
                         pod.isOwnedBy("Job")
                                 && !pod.claims().isEmpty()
-                                && pod.labels().containsKey(job.databaseKey));
+                                && pod.labels().containsKey(job.databaseKey)
+                                && pod.labels().containsKey(job.ownLabel.getKey()));
     }
 
     /** Returns the initializer that chooses the place of a member with these labels. */

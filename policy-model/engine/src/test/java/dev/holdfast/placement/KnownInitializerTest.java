@@ -5,6 +5,7 @@ import static dev.holdfast.testkit.Answers.place;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.status.PolicyReview;
+import dev.holdfast.status.StoppedDatabase;
 import dev.holdfast.testkit.Answers;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.PodState;
@@ -39,7 +40,7 @@ final class KnownInitializerTest {
                 .pod(
                         "join",
                         Optional.empty(),
-                        Map.of("cnpg.io/cluster", database),
+                        Map.of("cnpg.io/cluster", database, "cnpg.io/jobRole", "join"),
                         List.of("pay-3"))
                 .change("join", pod -> pod.owner = Optional.of(new PodState.Owner("Job", "join")));
     }
@@ -70,6 +71,24 @@ final class KnownInitializerTest {
         join("blog");
 
         assertThat(place(cluster, "join")).isInstanceOf(PlacementDecision.Unconcerned.class);
+    }
+
+    @Test
+    void aUsersOwnJobWithTheLabelOfTheDatabaseIsLeftAlone() {
+        policy("{matchLabels: {tier: gold}}", THREE);
+        join("pay");
+        cluster.change("join", pod -> pod.labels = Map.of("cnpg.io/cluster", "pay"));
+
+        assertThat(place(cluster, "join")).isInstanceOf(PlacementDecision.Unconcerned.class);
+    }
+
+    @Test
+    void aHibernatedDatabaseIsKnownByItsClaims() {
+        policy("{matchLabels: {cnpg.io/cluster: pay, cnpg.io/podRole: instance}}", THREE);
+        cluster.claim("pay-1", Map.of("cnpg.io/cluster", "pay"), Optional.of("disk"));
+
+        assertThat(StoppedDatabase.of(cluster.view(), cluster.members("p")))
+                .contains(new StoppedDatabase(List.of("pay-1")));
     }
 
     @Test

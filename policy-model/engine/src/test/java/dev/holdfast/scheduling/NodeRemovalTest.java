@@ -12,6 +12,7 @@ import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** When cluster-autoscaler must keep the node of a member. */
@@ -61,6 +62,35 @@ final class NodeRemovalTest {
 
         assertThat(removal("db-0").targets()).containsExactly("a4");
         assertThat(removal("db-1").targets()).isEmpty();
+    }
+
+    @Test
+    void theOldPodsOfAStoppedRolloutCount() {
+        cluster.nodes("a1", "a2", "b1", "c1", "c2")
+                .enforce(ZONE_GOAL)
+                .deployed(1, "db-old-x@a1", "db-old-y@b1")
+                .deployed(2, "db-new-z@c1");
+
+        assertThat(removal("db-new-z").targets()).containsExactly("c2");
+    }
+
+    @Test
+    void laterAttemptsCheckOtherNodesOfALargeZone() {
+        cluster.nodes("a1", "b1", "c1")
+                .nodes(IntStream.rangeClosed(2, 100).mapToObj(i -> "c" + i).toArray(String[]::new))
+                .enforce(ZONE_GOAL)
+                .db("db-0@a1", "db-1@b1", "db-2@c1");
+
+        // cluster-autoscaler tries every ten seconds, for two minutes.
+        assertThat(
+                        IntStream.range(0, 12)
+                                .mapToObj(attempt -> NOW.plusSeconds(10L * attempt))
+                                .map(now ->
+                                        NodeRemoval.of(cluster.view(), cluster.pod("db-2"), now)
+                                                .orElseThrow())
+                                .flatMap(removal -> removal.targets().stream())
+                                .distinct())
+                .hasSizeGreaterThan(2 * removal("db-2").targets().size());
     }
 
     @Test

@@ -77,12 +77,14 @@ record PodEntries(WebhookEntries entries) {
      */
     Optional<MutatingWebhook> forKnownInitializers(CoveredPolicies policies) {
         Set<String> namespaces = policies.namespaces(PodEntries::takesKnownInitializers);
+        KnownInitializer job = KnownInitializer.CLOUD_NATIVE_PG_JOB;
         String known =
-                "(%s) && %s && %s in l || %s"
+                "(%s) && %s && %s in l && %s in l || %s"
                         .formatted(
                                 FirstPodEntries.ownedBy(List.of("Job")),
                                 FirstPodEntries.hasClaim(),
-                                Cel.text(KnownInitializer.CLOUD_NATIVE_PG_JOB.databaseKey()),
+                                Cel.text(job.databaseKey()),
+                                Cel.text(job.ownLabel().getKey()),
                                 Cel.selects(KnownInitializer.CANARIES));
         return namespaces.isEmpty()
                 ? Optional.empty()

@@ -20,6 +20,7 @@ import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.status.StartTrouble;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.KnownInitializer;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
@@ -460,22 +461,20 @@ final class PlannedPlacement {
         }
         for (PolicyMembers policy : view.policiesOf(pod)) {
             List<Integer> roles = policy.rolesOf(pod);
-            if (roles.stream()
-                    .allMatch(role -> policy.unplacedInitializer(role, pod.labels()).isPresent())) {
-                roles.stream()
-                        .limit(1)
-                        .forEach(role ->
-                                objections.doubt(
-                                        "%s choose the places of new members, and spec.roles[%d].initializers of %s does not select them"
-                                                .formatted(
-                                                        policy.unplacedInitializer(
-                                                                        role, pod.labels())
-                                                                .orElseThrow()
-                                                                .title(),
-                                                        role,
-                                                        policy.policy().key()),
-                                        ToDo.of(
-                                                "remove initializers from the role; Holdfast then places those pods")));
+            List<KnownInitializer> unplaced =
+                    roles.stream()
+                            .flatMap(
+                                    role -> policy.unplacedInitializer(role, pod.labels()).stream())
+                            .toList();
+            if (!roles.isEmpty() && unplaced.size() == roles.size()) {
+                objections.doubt(
+                        "%s choose the places of new members, and spec.roles[%d].initializers of %s does not select them"
+                                .formatted(
+                                        unplaced.getFirst().title(),
+                                        roles.getFirst(),
+                                        policy.policy().key()),
+                        ToDo.of(
+                                "remove initializers from the role; Holdfast then places those pods"));
             }
         }
     }

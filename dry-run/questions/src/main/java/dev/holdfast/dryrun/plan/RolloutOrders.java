@@ -40,6 +40,9 @@ final class RolloutOrders {
     private final Set<Set<Object>> safeStates = new HashSet<>();
     private int tried;
 
+    /** What the search has met if it ends without a yes, as words that follow "so". */
+    private String danger;
+
     /**
      * A rolling update that is under way.
      *
@@ -67,6 +70,7 @@ final class RolloutOrders {
         this.policy = policy;
         this.plan = plan;
         this.now = now;
+        this.danger = "the new pods may get other nodes, on which a goal of " + policy + " fails";
         this.deployments =
                 workloads.stream()
                         .filter(each -> each.rolling().isPresent() && !each.leaving().isEmpty())
@@ -92,13 +96,13 @@ final class RolloutOrders {
             return;
         }
         objections.doubt(
-                "kube-scheduler counts the old pods of %s during the rolling update, so the new pods may get other nodes, on which a goal of %s fails"
+                "kube-scheduler counts the old pods of %s during the rolling update, so %s"
                         .formatted(
                                 Wording.names(
                                         deployments.stream()
                                                 .map(each -> each.workload.key())
                                                 .toList()),
-                                policy),
+                                danger),
                 ToDo.of(
                         hasSpreadOverOldPods()
                                 ? "add matchLabelKeys: [pod-template-hash] to the topologySpreadConstraints and enforce the policy, or use strategy: Recreate"
@@ -155,6 +159,9 @@ final class RolloutOrders {
             return true;
         }
         if (++tried > MAX_STATES || !plan.stepLimit().hasPlenty()) {
+            danger =
+                    "the nodes of the new pods depend on an order, and there are too many orders to check the goals of "
+                            + policy;
             return false;
         }
         List<BooleanSupplier> steps = new ArrayList<>();
@@ -178,9 +185,11 @@ final class RolloutOrders {
                 steps.add(() -> isSafe(view.apply(gone(pod)), replaced(state, each, after)));
             }
         }
-        return !steps.isEmpty()
-                && steps.stream().allMatch(BooleanSupplier::getAsBoolean)
-                && safeStates.add(key);
+        if (steps.isEmpty()) {
+            danger = "a new pod may find no node, and the update may stop half-way";
+            return false;
+        }
+        return steps.stream().allMatch(BooleanSupplier::getAsBoolean) && safeStates.add(key);
     }
 
     /** The new pods of one Deployment are alike, so only their nodes tell two states apart. */

@@ -42,7 +42,7 @@ final class DistanceFromSiblings implements Criterion<DistanceFromSiblings.Near>
         return new Measure<>(
                 reads,
                 node -> {
-                    Near members = members(groups, node, _ -> true);
+                    Near members = members(groups, node);
                     return new Near(
                             members.onNode + siblings.onNodes().getOrDefault(node, 0),
                             members.around + siblings.inZoneOf(node));
@@ -65,19 +65,25 @@ final class DistanceFromSiblings implements Criterion<DistanceFromSiblings.Near>
     }
 
     /**
-     * Counts those other members that pass a test, for each spread that is only preferred. A
-     * required one is a filter.
+     * Counts the other members for each spread that is only preferred. A required one is a filter.
      */
-    static Near members(List<OwnGroup> groups, int node, Predicate<PodState> counts) {
+    static Near members(List<OwnGroup> groups, int node) {
+        return members(groups, node, spread -> spread.mode() != Spread.Mode.Required, _ -> true);
+    }
+
+    /** Counts the other members that pass a test, for each of some spreads. */
+    static Near members(
+            List<OwnGroup> groups,
+            int node,
+            Predicate<Spread> spreads,
+            Predicate<PodState> counts) {
         int onNode = 0;
         int around = 0;
         for (OwnGroup group : groups) {
             for (Spread spread : group.context().role().spread()) {
                 int domain = group.context().domain(spread.domain()).orElse(-1);
                 int count =
-                        spread.mode() == Spread.Mode.Required || domain < 0
-                                ? 0
-                                : group.peers(domain, node, counts);
+                        !spreads.test(spread) || domain < 0 ? 0 : group.peers(domain, node, counts);
                 if (spread.domain().equals(Domain.NODE_NAME)) {
                     onNode += count;
                 } else {

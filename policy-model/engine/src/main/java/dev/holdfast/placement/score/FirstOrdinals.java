@@ -76,7 +76,8 @@ final class FirstOrdinals implements Criterion<FirstOrdinals.Apart> {
         return new Measure<>(
                 List.of(member.nodeClass(), new NodeTrait.Holds(firstByNode)),
                 node -> {
-                    Near near = DistanceFromSiblings.members(List.of(group), node, isFirst);
+                    Near near =
+                            DistanceFromSiblings.members(List.of(group), node, _ -> true, isFirst);
                     return new Apart(
                             new Near(sign * near.onNode(), sign * near.around()),
                             ownZone.isPresent()

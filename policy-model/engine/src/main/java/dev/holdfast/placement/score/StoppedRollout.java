@@ -30,8 +30,7 @@ final class StoppedRollout implements Criterion<StoppedRollout.WithOldPods> {
                 node ->
                         new WithOldPods(
                                 goals.value().apply(node),
-                                DistanceFromSiblings.members(
-                                        all.facts().groups(), node, _ -> true)));
+                                DistanceFromSiblings.members(all.facts().groups(), node)));
     }
 
     @Override

@@ -47,6 +47,16 @@ final class FirstOrdinalsTest {
     }
 
     @Test
+    void theFirstOrdinalsStayApartWhereARequiredSpreadAllowsTwoInAZone() {
+        SmallCluster cluster =
+                ofFive().enforce(
+                                "replication: {factor: 3}, spread: [{domain: zone, max: 2, mode: Required}]")
+                        .db("db-0@a1", "db-1");
+
+        assertThat(preferred(cluster, "db-1")).isNotEmpty().noneMatch(node -> node.startsWith("a"));
+    }
+
+    @Test
     void everyOrderEndsWithTheFirstThreeInThreeZones() {
         assertThat(endings(ofFive().view(), List.of("db-0", "db-1", "db-2", "db-3", "db-4")))
                 .containsOnly(3L);
