@@ -228,26 +228,39 @@ public final class Cluster {
     }
 
     /**
-     * A StorageClass whose volumes have replicas on nodes, and the Longhorn that keeps them. A
-     * cluster has one at most.
+     * A StorageClass whose volumes have replicas on nodes, and the cluster's one Longhorn.
      *
      * @param replicas of each volume
      */
     public SimulatedLonghorn addLonghorn(String storageClass, int replicas) {
+        return addLonghorn(storageClass, new SimulatedLonghorn.StorageClass(replicas, false));
+    }
+
+    /** A StorageClass of that Longhorn whose volumes have one replica, which follows its pod. */
+    public SimulatedLonghorn addFollowingLonghorn(String storageClass) {
+        return addLonghorn(storageClass, new SimulatedLonghorn.StorageClass(1, true));
+    }
+
+    private SimulatedLonghorn addLonghorn(
+            String name, SimulatedLonghorn.StorageClass storageClass) {
         LonghornObjects.definitions().forEach(this::applyCrd);
         apply(
                 """
                 ---
                 {apiVersion: v1, kind: Namespace, metadata: {name: %s}}
                 ---
-                {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: %s}, provisioner: %s, parameters: {numberOfReplicas: '%d'}}
+                {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: %s}, provisioner: %s, parameters: {numberOfReplicas: '%d'%s}}
                 """
                         .formatted(
                                 LonghornObjects.NAMESPACE,
-                                storageClass,
+                                name,
                                 LonghornModel.DRIVER,
-                                replicas));
-        longhorns.add(new SimulatedLonghorn(client(), storageClass, replicas));
+                                storageClass.replicas(),
+                                storageClass.follows() ? ", dataLocality: best-effort" : ""));
+        if (longhorns.isEmpty()) {
+            longhorns.add(new SimulatedLonghorn(client()));
+        }
+        longhorns.getLast().provision(name, storageClass);
         return longhorns.getLast();
     }
 

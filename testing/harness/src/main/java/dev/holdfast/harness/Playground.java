@@ -78,6 +78,7 @@ public final class Playground {
         cluster.addZonalDisks("cloud-disk", DISK_TAKES);
         cluster.addNetworkDisks("network-disk", DISK_TAKES);
         cluster.addLonghorn("replicated-disk", 2);
+        cluster.addFollowingLonghorn("following-disk");
         Path examples = root.resolve("manifests/examples/playground");
         startRemote(cluster, examples.resolve("wiki.yaml"));
         cluster.kubectl("apply", "-k", root.resolve("manifests/install").toString()).orThrow();

@@ -60,6 +60,12 @@ public final class LonghornModel {
         boolean evictionRequested;
         boolean closed;
 
+        /**
+         * Whether storageReserved leaves no room for a new replica. Longhorn still calls the disk
+         * schedulable.
+         */
+        boolean full;
+
         /** Whether it had its budget when it went down. Longhorn then leaves that as it is. */
         boolean hadBudget;
 
@@ -100,8 +106,25 @@ public final class LonghornModel {
         /** Whether Longhorn has attached it, only to fill a replica. */
         boolean forRebuild;
 
+        /** Whether it has {@code dataLocality: best-effort}. */
+        boolean follows;
+
         Volume(int wanted) {
             this.wanted = wanted;
+        }
+
+        /** Whether it follows its pod, and gets its replicas with the first attachment. */
+        boolean awaitsAttachment() {
+            return follows && lastWrite == 0 && replicas.isEmpty();
+        }
+
+        /** Whether it follows its pod, and has no replica where it is attached. */
+        boolean lacksLocalReplica() {
+            return follows && engine != null && !replicas.containsKey(engine.name);
+        }
+
+        boolean isStuckRemote() {
+            return lacksLocalReplica() && requireNonNull(engine).full;
         }
 
         boolean isServed() {
@@ -152,6 +175,13 @@ public final class LonghornModel {
     final Map<String, Volume> volumes = new TreeMap<>();
     DrainPolicy policy = DrainPolicy.BLOCK_IF_CONTAINS_LAST_REPLICA;
     boolean offlineRebuilding;
+
+    /**
+     * Whether its objects have the sizes of disks and volumes. Only a volume that follows needs
+     * them.
+     */
+    boolean hasSizes;
+
     private final InstantSource clock;
 
     /** Without nodes and volumes. */
@@ -301,6 +331,11 @@ public final class LonghornModel {
         }
     }
 
+    /** Reserves all the space of a node's disk that its replicas do not have, or frees it again. */
+    public void fill(String node, boolean full) {
+        host(node).full = full;
+    }
+
     /** Sets allowScheduling of a node to false. */
     public void close(String node) {
         host(node).closed = true;
@@ -373,6 +408,18 @@ public final class LonghornModel {
         return !volume.replicas.isEmpty() && volumes.putIfAbsent(name, volume) == null;
     }
 
+    /**
+     * A new volume with {@code dataLocality: best-effort}. Its first replica is made where it is
+     * first attached. Wherever it is attached later, a replica is made before an old one goes. A
+     * full disk gets none.
+     */
+    public void createFollowing(String name, int replicas) {
+        Volume volume = new Volume(replicas);
+        volume.follows = true;
+        hasSizes = true;
+        volumes.put(name, volume);
+    }
+
     /** A new volume that fits no disk. It gets no replica. */
     public void createTooLarge(String name, int replicas) {
         volumes.put(name, new Volume(replicas));
@@ -415,7 +462,12 @@ public final class LonghornModel {
 
     /** Whether Longhorn would attach a volume to a node, with its data or without. */
     public boolean canAttach(String volume, String node) {
-        return hosts.containsKey(node) && host(node).runs() && !startable(volume(volume)).isEmpty();
+        Volume wanted = volume(volume);
+        return hosts.containsKey(node)
+                && host(node).runs()
+                && (wanted.awaitsAttachment()
+                        ? target(wanted).isPresent()
+                        : !startable(wanted).isEmpty());
     }
 
     /** Starts the engine of a volume on a node, if it can and has not. */
@@ -429,10 +481,22 @@ public final class LonghornModel {
                     .forEach(this::fail);
         }
         if (canAttach(name, node) && !host(node).equals(volume.engine)) {
+            if (volume.awaitsAttachment()) {
+                placeReplicas(volume, host(node));
+            }
             volume.engine = host(node);
             volume.forRebuild = false;
             startable(volume).forEach(replica -> join(volume, replica));
             write();
+        }
+    }
+
+    private void placeReplicas(Volume volume, Host local) {
+        if (takesReplica(local)) {
+            volume.replicas.put(local.name, new Replica(local));
+        }
+        for (int i = volume.replicas.size(); i < volume.wanted; i++) {
+            target(volume).ifPresent(host -> volume.replicas.put(host.name, new Replica(host)));
         }
     }
 
@@ -472,6 +536,7 @@ public final class LonghornModel {
         }
         if (staying.size() >= volume.wanted) {
             volume.replicas.values().retainAll(staying);
+            follow(volume);
         } else if (filled.isEmpty()) {
             target(volume)
                     .ifPresent(host -> {
@@ -487,6 +552,31 @@ public final class LonghornModel {
         }
     }
 
+    /** Takes the next step by which a healthy volume's replica follows it to its node. */
+    private void follow(Volume volume) {
+        Host local = requireNonNull(volume.engine);
+        if (volume.lacksLocalReplica()) {
+            if (takesReplica(local)) {
+                volume.replicas.put(local.name, new Replica(local));
+            }
+        } else if (volume.follows && volume.replicas.size() > volume.wanted) {
+            volume.replicas.keySet().stream()
+                    .filter(node -> !node.equals(local.name))
+                    .findFirst()
+                    .ifPresent(volume.replicas::remove);
+        }
+    }
+
+    private static boolean takesReplica(Host host) {
+        return host.runs()
+                && host.diskWorks
+                && host.knownFault().isEmpty()
+                && !host.closed
+                && !host.full
+                && !host.cordoned
+                && !host.evictionRequested;
+    }
+
     private Optional<Host> target(Volume volume) {
         List<Host> taken =
                 volume.replicas.values().stream()
@@ -494,14 +584,7 @@ public final class LonghornModel {
                         .map(replica -> replica.host)
                         .toList();
         return hosts.values().stream()
-                .filter(host ->
-                        host.runs()
-                                && host.diskWorks
-                                && host.knownFault().isEmpty()
-                                && !host.closed
-                                && !host.cordoned
-                                && !host.evictionRequested
-                                && !taken.contains(host))
+                .filter(host -> takesReplica(host) && !taken.contains(host))
                 .min(
                         Comparator.comparing((Host host) -> !volume.replicas.containsKey(host.name))
                                 .thenComparingLong(host ->

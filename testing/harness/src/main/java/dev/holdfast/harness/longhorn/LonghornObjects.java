@@ -24,6 +24,11 @@ public final class LonghornObjects {
     /** The name of each node's only disk. */
     static final String DISK = "default-disk";
 
+    /** The bytes of each volume, and of each disk. */
+    private static final long VOLUME_SIZE = 1L << 30;
+
+    private static final long DISK_SIZE = 1000 * VOLUME_SIZE;
+
     static final String VERSION = "longhorn.io/v1beta2";
 
     private LonghornObjects() {}
@@ -55,7 +60,16 @@ public final class LonghornObjects {
     /** All custom resources. */
     public static List<Map<String, Object>> of(LonghornModel model) {
         List<Map<String, Object>> all = new ArrayList<>();
-        model.hosts.values().forEach(host -> all.add(node(host)));
+        model.hosts.values().forEach(host -> all.add(node(model, host)));
+        if (model.hasSizes) {
+            all.add(
+                    object(
+                            VERSION,
+                            "Setting",
+                            NAMESPACE,
+                            "storage-over-provisioning-percentage",
+                            Map.of("value", "100")));
+        }
         all.add(
                 object(
                         VERSION,
@@ -88,14 +102,7 @@ public final class LonghornObjects {
                         namespace,
                         name,
                         Map.of(
-                                "spec",
-                                        Map.of(
-                                                "numberOfReplicas",
-                                                volume.wanted,
-                                                "accessMode",
-                                                "rwo",
-                                                "dataLocality",
-                                                "disabled"),
+                                "spec", spec(volume),
                                 "status",
                                         Map.of(
                                                 "state",
@@ -119,7 +126,44 @@ public final class LonghornObjects {
                                 namespace,
                                 replicaName(name, node),
                                 fields(name, volume, replica, model.isEvicted(volume, replica)))));
+        if (volume.awaitsAttachment() || volume.isStuckRemote()) {
+            Map<String, Object> unplaced =
+                    Map.of(
+                            "volumeName",
+                            name,
+                            "nodeID",
+                            "",
+                            "diskID",
+                            "",
+                            "healthyAt",
+                            "",
+                            "failedAt",
+                            "");
+            all.add(
+                    object(
+                            VERSION,
+                            "Replica",
+                            namespace,
+                            replicaName(name, "unplaced"),
+                            Map.of("spec", unplaced)));
+        }
         return all;
+    }
+
+    private static Map<String, Object> spec(Volume volume) {
+        Map<String, Object> spec =
+                new TreeMap<>(
+                        Map.of(
+                                "numberOfReplicas",
+                                volume.wanted,
+                                "accessMode",
+                                "rwo",
+                                "dataLocality",
+                                "disabled"));
+        if (volume.follows) {
+            spec.putAll(Map.of("dataLocality", "best-effort", "size", String.valueOf(VOLUME_SIZE)));
+        }
+        return spec;
     }
 
     /** The name of a volume's Replica on a node. */
@@ -129,11 +173,14 @@ public final class LonghornObjects {
 
     /** A volume with data is not Scheduled either while it needs one more replica. */
     private static boolean isScheduled(LonghornModel model, Volume volume) {
-        return volume.replicas.values().stream()
-                        .filter(replica ->
-                                volume.engine == null || !model.isEvicted(volume, replica))
-                        .count()
-                >= volume.wanted;
+        return volume.awaitsAttachment()
+                || (!volume.isStuckRemote()
+                        && volume.replicas.values().stream()
+                                        .filter(replica ->
+                                                volume.engine == null
+                                                        || !model.isEvicted(volume, replica))
+                                        .count()
+                                >= volume.wanted);
     }
 
     private static Map<String, Object> fields(
@@ -161,10 +208,21 @@ public final class LonghornObjects {
                         desired.equals("running") && !replica.host.up ? "unknown" : desired));
     }
 
-    private static Map<String, Object> node(Host host) {
-
+    private static Map<String, Object> node(LonghornModel model, Host host) {
         Map<String, Object> disk =
-                Map.of("diskUUID", host.disk(), "conditions", readyUnless(host.knownFault()));
+                new TreeMap<>(
+                        Map.of(
+                                "diskUUID",
+                                host.disk(),
+                                "conditions",
+                                readyUnless(host.knownFault())));
+        Map<String, Object> diskSpec =
+                new TreeMap<>(Map.of("path", "/var/lib/longhorn", "allowScheduling", true));
+        if (model.hasSizes) {
+            long scheduled = VOLUME_SIZE * model.volumesOn(host.name).size();
+            disk.putAll(Map.of("storageMaximum", DISK_SIZE, "storageScheduled", scheduled));
+            diskSpec.put("storageReserved", host.full ? DISK_SIZE - scheduled : 0);
+        }
         Map<String, Object> spec =
                 Map.of(
                         "allowScheduling",
@@ -172,15 +230,7 @@ public final class LonghornObjects {
                         "evictionRequested",
                         host.evictionRequested,
                         "disks",
-                        host.diskRemoved
-                                ? Map.of()
-                                : Map.of(
-                                        DISK,
-                                        Map.of(
-                                                "path",
-                                                "/var/lib/longhorn",
-                                                "allowScheduling",
-                                                true)));
+                        host.diskRemoved ? Map.of() : Map.of(DISK, diskSpec));
         Map<String, Object> status =
                 Map.of(
                         "conditions",

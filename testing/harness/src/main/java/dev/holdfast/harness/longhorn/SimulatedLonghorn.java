@@ -31,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a {@link LonghornModel} on a control plane. It provisions the claims of one StorageClass,
+ * Runs a {@link LonghornModel} on a control plane. It provisions the claims of its StorageClasses,
  * attaches volumes where their pods are, and keeps Longhorn's objects, instance managers and
  * budgets. Those are there only while it has a volume. It follows the {@link UserEdits} to them. A
  * simulated pod turns Ready whether its volume works or not. Safe for concurrent use.
@@ -45,8 +45,7 @@ public final class SimulatedLonghorn {
     private static final int ROUNDS_OF_REBUILD = 4;
 
     private final KubernetesClient client;
-    private final String storageClass;
-    private final int replicas;
+    private final Map<String, StorageClass> classes = new HashMap<>();
     private final LonghornModel model = new LonghornModel(InstantSource.system());
     private final UserEdits edits;
     private final SharedIndexInformer<Node> nodes;
@@ -62,17 +61,24 @@ public final class SimulatedLonghorn {
     private long rounds;
 
     /**
-     * @param replicas of each new volume
+     * The parameters of a StorageClass.
+     *
+     * @param follows whether it has {@code dataLocality: best-effort}
      */
-    public SimulatedLonghorn(KubernetesClient client, String storageClass, int replicas) {
+    public record StorageClass(int replicas, boolean follows) {}
+
+    public SimulatedLonghorn(KubernetesClient client) {
         this.client = client;
-        this.storageClass = storageClass;
-        this.replicas = replicas;
         this.edits = new UserEdits(client, model);
         this.nodes = client.nodes().inform();
         this.pods = client.pods().inAnyNamespace().inform();
         this.claims = client.persistentVolumeClaims().inAnyNamespace().inform();
         var _ = thread.scheduleWithFixedDelay(this::round, 0, ROUND_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Provisions the claims of a StorageClass from now on. */
+    public synchronized void provision(String name, StorageClass storageClass) {
+        classes.put(name, storageClass);
     }
 
     /** Does something to the model. Returns when the API server has the objects that follow. */
@@ -114,7 +120,7 @@ public final class SimulatedLonghorn {
     private void reconcile() {
         List<PersistentVolumeClaim> own =
                 claims.getStore().list().stream()
-                        .filter(claim -> storageClass.equals(claim.getSpec().getStorageClassName()))
+                        .filter(claim -> classes.containsKey(claim.getSpec().getStorageClassName()))
                         .toList();
         Set<String> claimed =
                 own.stream().map(SimulatedLonghorn::volumeOf).collect(Collectors.toSet());
@@ -133,7 +139,9 @@ public final class SimulatedLonghorn {
         List<Map<String, Object>> volumes = new ArrayList<>();
         for (PersistentVolumeClaim claim : own) {
             String name = volumeOf(claim);
-            if (model.volumes.containsKey(name) || (started && model.create(name, replicas))) {
+            String storageClass = claim.getSpec().getStorageClassName();
+            if (model.volumes.containsKey(name)
+                    || (started && create(name, requireNonNull(classes.get(storageClass))))) {
                 nodeOf(claim)
                         .ifPresentOrElse(
                                 node -> model.attach(name, node), () -> model.detach(name));
@@ -159,6 +167,14 @@ public final class SimulatedLonghorn {
         // Last, so that no pod is scheduled before its replicas are listed.
         wanted.addAll(volumes);
         write(wanted);
+    }
+
+    private boolean create(String volume, StorageClass storageClass) {
+        if (!storageClass.follows) {
+            return model.create(volume, storageClass.replicas);
+        }
+        model.createFollowing(volume, storageClass.replicas);
+        return true;
     }
 
     /** Returns whether all open nodes have their instance managers. */
