@@ -278,7 +278,7 @@ spec:
                           maxLength: 2048
                           pattern: "^([0-9]{1,9}(-[0-9]{1,9})?(,[0-9]{1,9}(-[0-9]{1,9})?){0,63})$"
                     initializers:
-                      description: "Pods that choose a member's place before the member exists, such as a Job that first mounts its PVC. They are placed as that member, and never counted. Without this field, these are CloudNativePG's Jobs and Rook's canary pods."
+                      description: "Pods that choose a member's place before the member exists, such as a Job that first mounts its PVC. They are placed as that member, and never counted. Without this field, these are CloudNativePG's Jobs, and pods with the label mon_canary."
                       type: object
                       properties:
                         matchLabels:

@@ -1077,8 +1077,7 @@
       \ (has(object.metadata.ownerReferences) && object.metadata.ownerReferences.exists(o,\
       \ o.kind in ['Job'])) && has(object.spec.volumes) && object.spec.volumes.exists(v,\
       \ has(v.persistentVolumeClaim) || has(v.ephemeral)) && 'cnpg.io/cluster' in\
-      \ l && 'cnpg.io/jobRole' in l || 'app' in l && l['app'] in ['rook-ceph-mon']\
-      \ && 'mon_canary' in l)"
+      \ l && 'cnpg.io/jobRole' in l || 'app' in l && 'mon_canary' in l)"
     name: "chooses-a-members-place"
   matchPolicy: "Equivalent"
   name: "known-initializers.holdfast.dev"

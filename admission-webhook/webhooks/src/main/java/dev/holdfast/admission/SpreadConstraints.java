@@ -299,7 +299,9 @@ final class SpreadConstraints {
     private Optional<LabelSelector> peerSelector(Role role) {
         // Canaries are scheduled together, and only kube-scheduler knows where it has just put one.
         if (KnownInitializer.isCanary(pod)) {
-            return Optional.of(new LabelSelector(KnownInitializer.ROOK_CANARY.common(), List.of()));
+            String key = KnownInitializer.CANARY.databaseKey();
+            return Optional.of(
+                    new LabelSelector(Map.of(key, pod.labels().getOrDefault(key, "")), List.of()));
         }
         Map<String, String> labels = new TreeMap<>();
         List<LabelSelector.Requirement> expressions = new ArrayList<>(leftOut);

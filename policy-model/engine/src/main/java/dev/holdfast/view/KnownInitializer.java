@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The pods by which well-known operators choose a member's place before that member exists. A role
@@ -18,14 +19,12 @@ import java.util.Optional;
  *
  * @param title names these pods in a message
  * @param databaseKey the label whose value tells one database from another
- * @param common the labels of both the members and these pods
  * @param memberLabel the label that only the members have
  * @param ownLabel a label that only these pods have
  */
 public record KnownInitializer(
         String title,
         String databaseKey,
-        Map<String, String> common,
         Map.Entry<String, String> memberLabel,
         Map.Entry<String, String> ownLabel) {
     /** A Job that fills an instance's claims: {@code pkg/specs/jobs.go} of CloudNativePG. */
@@ -33,7 +32,6 @@ public record KnownInitializer(
             new KnownInitializer(
                     "CloudNativePG's Jobs",
                     "cnpg.io/cluster",
-                    Map.of(),
                     Map.entry("cnpg.io/podRole", "instance"),
                     Map.entry("cnpg.io/jobRole", "join"));
 
@@ -41,31 +39,30 @@ public record KnownInitializer(
      * The pod that finds a node for a Ceph monitor: {@code scheduleMonitor} of Rook. Rook gives it
      * 150 s and then makes a new one, so it never waits for a better node.
      */
-    public static final KnownInitializer ROOK_CANARY =
+    public static final KnownInitializer CANARY =
             new KnownInitializer(
-                    "Rook's canary pods",
-                    "rook_cluster",
-                    Map.of("app", "rook-ceph-mon"),
+                    "the monitors' canary pods",
+                    "app",
                     Map.entry("mon_daemon", "true"),
                     Map.entry("mon_canary", "true"));
 
     /** Selects the canaries, by their labels alone. */
     public static final LabelSelector CANARIES =
             new LabelSelector(
-                    ROOK_CANARY.common,
-                    List.of(
-                            new Requirement(
-                                    ROOK_CANARY.ownLabel.getKey(), Operator.Exists, List.of())));
+                    Map.of(),
+                    Stream.of(CANARY.databaseKey, CANARY.ownLabel.getKey())
+                            .map(key -> new Requirement(key, Operator.Exists, List.of()))
+                            .toList());
 
     public static boolean isCanary(PodState pod) {
-        return pod.labels().containsKey(ROOK_CANARY.ownLabel.getKey())
-                && CANARIES.matches(pod.labels());
+        return pod.labels().containsKey(CANARY.ownLabel.getKey())
+                && pod.labels().containsKey(CANARY.databaseKey);
     }
 
     /** Returns which of the known initializers a pod is. */
     public static Optional<KnownInitializer> of(PodState pod) {
         if (isCanary(pod)) {
-            return Optional.of(ROOK_CANARY);
+            return Optional.of(CANARY);
         }
         return Optional.of(CLOUD_NATIVE_PG_JOB)
                 .filter(job ->
@@ -77,12 +74,9 @@ public record KnownInitializer(
 
     /** Returns the initializer that chooses the place of a member with these labels. */
     public static Optional<KnownInitializer> ofMember(Map<String, String> labels) {
-        // Old monitors lack the label mon_daemon.
-        if (labels.entrySet().containsAll(ROOK_CANARY.common.entrySet())) {
-            return Optional.of(ROOK_CANARY);
-        }
-        return Optional.of(CLOUD_NATIVE_PG_JOB)
-                .filter(job -> labels.entrySet().contains(job.memberLabel));
+        return Stream.of(CANARY, CLOUD_NATIVE_PG_JOB)
+                .filter(known -> labels.entrySet().contains(known.memberLabel))
+                .findFirst();
     }
 
     /** Returns the labels of the member whose place a pod with these labels chooses. */

@@ -35,7 +35,7 @@ public record Role(
                 Optional<Members> members,
         @Doc(
                         "Pods that choose a member's place before the member exists, such as a Job that first mounts its PVC. They are placed"
-                                + " as that member, and never counted. Without this field, these are CloudNativePG's Jobs and Rook's canary pods.")
+                                + " as that member, and never counted. Without this field, these are CloudNativePG's Jobs, and pods with the label mon_canary.")
                 Optional<LabelSelector> initializers,
         @Doc("Who holds the same data, and how many copies there are meant to be.") @Schema.Required
                 Replication replication,

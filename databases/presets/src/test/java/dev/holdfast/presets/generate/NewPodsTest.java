@@ -6,7 +6,6 @@ import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.testkit.PresetExamples;
 import dev.holdfast.testkit.SmallCluster;
@@ -17,6 +16,7 @@ import dev.holdfast.view.StatefulSetState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -135,7 +135,9 @@ final class NewPodsTest {
                 .containsExactly(List.of(key));
         assertThat(Presets.builtIn())
                 .filteredOn(preset -> preset.name().equals("ceph"))
-                .extracting(Preset::each)
-                .containsExactly(List.of(KnownInitializer.ROOK_CANARY.databaseKey()));
+                .singleElement()
+                .extracting(
+                        preset -> preset.selector().toString(), InstanceOfAssertFactories.STRING)
+                .contains(KnownInitializer.CANARIES.keys());
     }
 }

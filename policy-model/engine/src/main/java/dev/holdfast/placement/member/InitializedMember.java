@@ -67,7 +67,7 @@ public record InitializedMember(PodState member, List<Integer> roles) {
         // The member of a canary has no owner, unlike a monitor that exists.
         if (member.owner().isPresent()
                 || !KnownInitializer.ofMember(member.labels())
-                        .equals(Optional.of(KnownInitializer.ROOK_CANARY))) {
+                        .equals(Optional.of(KnownInitializer.CANARY))) {
             return List.of();
         }
         return view.pods(member.namespace(), KnownInitializer.CANARIES).stream()
