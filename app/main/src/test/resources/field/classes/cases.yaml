@@ -116,3 +116,31 @@
   command: [plan, -f, named-node.json, --state, mayastor-tainted.json]
   exit: [0, 2]
   why: A pod with a nodeName passes no scheduler, so a NoSchedule taint does not keep it away.
+- name: room-quarter-free
+  command: [why, wiki-5d8f7-a, -n, shop, --state, room-quarter-free.json]
+  exit: [0]
+  contains: ['Preferred: n3']
+  why: With the volume's data, the disk of n2 would have less than a quarter free.
+- name: room-block-disk
+  command: [why, wiki-5d8f7-a, -n, shop, --state, room-block-disk.json]
+  exit: [0]
+  contains: ['Preferred: n3']
+  why: The block disk of n2 takes no replica of the engine v1.
+- name: room-new-volume
+  command: [why, wiki-5d8f7-a, -n, shop, --state, room-new-volume.json]
+  exit: [0]
+  contains: ['Preferred: n3']
+  why: The first replica is placed when the pod starts, and only n3 has room for it.
+- name: control-room-promised
+  command: [why, wiki-5d8f7-a, -n, shop, --state, room-promised.json]
+  exit: [0]
+  contains: ['Preferred: n3']
+  why: The disk of n2 is promised to other replicas.
+- name: longhorn-block-size
+  command: [plan, -f, one-pod-500mi.json, --state, longhorn-block-size.json]
+  exit: [1, 2]
+  why: 500 MiB is no multiple of the backup block size of 16 MiB, so Longhorn refuses the volume.
+- name: longhorn-capacity-mode
+  command: [plan, -f, one-pod-500mi.json, --state, longhorn-capacity-mode.json]
+  exit: [0]
+  why: storageCapacityMode changes only the capacity that the driver reports.

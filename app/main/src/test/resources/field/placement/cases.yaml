@@ -169,3 +169,8 @@
   contains: [run the virtual machine where its hot-plugged disk attaches (n2)]
   lacks: [pod template]
   why: KubeVirt ties this pod to the node of its virtual machine, and it has no template.
+- name: nine-pods-and-room-for-one-copy
+  command: [plan, --drain, n1, -o, json, --state, nine-pods-and-room-for-one-copy.state.json]
+  exit: [0, 1, 2]
+  contains: ['"node" : "n2"', '"node" : "n3"']
+  why: Only n4 has room, for one copy. Eight pods stay remote anywhere, so the empty nodes n2 and n3 get some of them.

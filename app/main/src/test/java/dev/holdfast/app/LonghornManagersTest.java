@@ -2,11 +2,16 @@ package dev.holdfast.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.cluster.vendor.longhorn.Longhorn;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -157,5 +162,26 @@ final class LonghornManagersTest {
         }
 
         assertAnswer("drain-check n4 --replace", exit);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void aGlobalManagerThatIsDownIsReportedAndTakesNoProof(boolean ready) throws IOException {
+        PodState pod =
+                PodState.pending("storage", "global")
+                        .with(fields -> {
+                            fields.labels = Map.of("app", "longhorn-global-manager");
+                            fields.ready = ready;
+                        });
+        database();
+        daemon("storage", "longhorn-global-manager", ready);
+
+        assertThat(
+                        new Longhorn()
+                                .managers()
+                                .orElseThrow()
+                                .stopped(ClusterView.of(List.of(new Change.PodPut(pod)))))
+                .matches(stopped -> stopped.isEmpty() == ready);
+        assertAnswer("drain-check n1 --replace", 0);
     }
 }

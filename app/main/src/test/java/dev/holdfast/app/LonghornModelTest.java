@@ -9,17 +9,20 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
- * After the same steps, the model has the objects that a real Longhorn had. Only times and ids
- * differ.
+ * After the same steps, the model has the objects that a real Longhorn had. Only times, ids and
+ * sizes differ.
  */
 final class LonghornModelTest {
     private static final YAMLMapper YAML = new YAMLMapper();
     private static final String VOLUME = "volume";
+    private static final Set<String> CUT_FROM_DUMPS =
+            Set.of("state", "status", "reason", "desireState", "lastFailedAt", "evictionRequested");
 
     private final LonghornModel model = new LonghornModel(InstantSource.fixed(Instant.EPOCH));
 
@@ -143,14 +146,49 @@ final class LonghornModelTest {
         isAsRecorded("node-down", "data-store-0", "n2", "n4");
     }
 
+    @Test
+    void aBestEffortVolumeGetsItsReplicaAtTheFirstAttachment() {
+        model.createFollowing(VOLUME, 1);
+        isAsRecorded("follow-parallel-start", "q4/d-db-2");
+        model.attach(VOLUME, "n1");
+        isAsRecorded("follow-three-members", "db/d-db-0", "n1");
+    }
+
+    @Test
+    void itsReplicaFollowsItBeforeTheOldOneGoesButNotToAFullDisk() {
+        model.createFollowing(VOLUME, 1);
+        model.attach(VOLUME, "n4");
+        model.fill("n1", true);
+        model.attach(VOLUME, "n1");
+        model.rebuild();
+        isAsRecorded("follow-stuck-remote", "room/d-a-0", "n4");
+
+        model.fill("n1", false);
+        model.rebuild();
+        assertThat(model.volumesOn("n1")).containsExactly(VOLUME);
+        assertThat(model.withLastWrite(VOLUME)).containsExactly("n4");
+        model.rebuild();
+        isAsRecorded("follow-three-members", "db/d-db-0", "n1");
+    }
+
     /** Compares the Volume, its Replicas and their Nodes. */
     private void isAsRecorded(String state, String claim, String... withLastWrite) {
         JsonNode recorded =
                 YAML.readTree(RecordedStorageTest.STATES.resolve(state + ".yaml").toFile())
                         .path("items");
         String volume =
-                find(recorded, "PersistentVolumeClaim", "/metadata/name", claim)
-                        .getFirst()
+                find(
+                                recorded,
+                                "PersistentVolumeClaim",
+                                "/metadata/name",
+                                claim.replaceAll(".*/", ""))
+                        .stream()
+                        .filter(each ->
+                                !claim.contains("/")
+                                        || claim.startsWith(
+                                                each.at("/metadata/namespace").asString() + "/"))
+                        .findFirst()
+                        .orElseThrow()
                         .at("/spec/volumeName")
                         .asString();
         JsonNode made = YAML.valueToTree(LonghornObjects.of(model));
@@ -168,9 +206,9 @@ final class LonghornModelTest {
         List<JsonNode> objects = new ArrayList<>(find(all, "Volume", "/metadata/name", volume));
         for (JsonNode replica : find(all, "Replica", "/spec/volumeName", volume)) {
             objects.add(replica);
-            objects.add(
-                    find(all, "Node", "/metadata/name", replica.at("/spec/nodeID").asString())
-                            .getLast());
+            find(all, "Node", "/metadata/name", replica.at("/spec/nodeID").asString()).stream()
+                    .filter(node -> node.path("apiVersion").asString().startsWith("longhorn.io/"))
+                    .forEach(objects::add);
         }
         return objects;
     }
@@ -185,17 +223,26 @@ final class LonghornModelTest {
     }
 
     private static void isPartOf(String where, String field, JsonNode ours, JsonNode real) {
-        if (ours.isArray() || field.equals("diskStatus")) {
+        if (field.equals("conditions")) {
+            JsonNode condition = ours.get(0);
+            isPartOf(
+                    where,
+                    "",
+                    condition,
+                    real.valueStream()
+                            .filter(each -> each.path("type").equals(condition.get("type")))
+                            .findFirst()
+                            .orElseThrow());
+        } else if (field.equals("diskStatus")) {
             isPartOf(where, "", ours.iterator().next(), real.iterator().next());
         } else if (ours.isObject()) {
-            // The recordings were cut to the fields that Holdfast reads, without the paths of
-            // disks.
+            // The recordings were cut to the fields that Holdfast read at the time.
             ours.forEachEntry((name, value) -> {
-                if (!name.equals("disks")) {
+                if (!name.equals("disks") && (real.has(name) || !CUT_FROM_DUMPS.contains(name))) {
                     isPartOf(where + "." + name, name, value, real.required(name));
                 }
             });
-        } else if (field.matches(".*At|name|volumeName|disk(UU)?ID")) {
+        } else if (field.matches(".*At|name|volumeName|disk(UU)?ID|size|storage.*")) {
             assertThat(ours.asString().isEmpty())
                     .as("%s is empty", where)
                     .isEqualTo(real.asString().isEmpty());

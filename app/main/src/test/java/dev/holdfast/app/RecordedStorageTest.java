@@ -57,6 +57,11 @@ final class RecordedStorageTest {
                     a proxy volume | made-portworx-storage-down | ha_level: '3'}, replica_sets | proxy_spec: {endpoint: nfs}}, none | why db/db-1 | 0 | outside the cluster
                     the delay after a node was deleted | offline-rebuild-attached | ^ | # | drain n3 --dry-run | 1 | replica-replenishment-wait-interval
                     no copy from before the wipe | filled-from-wiped | (?m)^.*-r-164b78f0.*$ | "" | drain-check n3 --replace | 2 | delete no replica of claim det/d1
+                    no disk takes the copy that would follow | follow-three-members | storageReserved: [0-9]+ | storageReserved: 270553174016 | drain n1 --dry-run | 1 | add a node that can take the member and the copy
+                    a zone's only node | follow-three-members | ^ | # | drain n2 --dry-run | 1 | without making a goal worse
+                    the copy's target stays out of the wave | follow-three-members | ^ | # | drain n1 n4 --dry-run | 0 | in 2 waves
+                    the only copy is on a silent node | follow-three-members | (kind: Node, metadata: .*name: n1[,}].*)spec: .., (status: .*)status: 'True', type: Ready | $1spec: {taints: [{key: node.kubernetes.io/unreachable, effect: NoExecute}]}, $2status: Unknown, type: Ready | survive -n db | 0 | bring node n1 back Node n1 does not answer. The data of db/db-0 is only there. Bring the node back if you can.
+                    advice counts on the copy that follows | follow-one-zone | ^ | # | survive -n q2 | 0 | move db-0 from n4 to n2
                     a stopped replica on a lost disk | offline-rebuild-lost-disk | ^ | # | drain-check n2 --replace | 2 | delete the replica of claim det/d1 on n1
                     """)
     void answer(

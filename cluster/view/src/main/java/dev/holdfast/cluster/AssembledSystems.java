@@ -106,10 +106,14 @@ final class AssembledSystems {
                 Objects.requireNonNullElse(
                         now.isEmpty() ? rooms.remove(id) : rooms.put(id, now), List.of());
         if (!now.equals(before)) {
-            before.forEach(
-                    room -> changes.accept(new Change.RoomPut(room.profile(), room.node(), 0)));
+            before.forEach(room ->
+                    changes.accept(
+                            new Change.DiskSpacePut(
+                                    room.profile(), room.node(), Optional.empty())));
             now.forEach(room ->
-                    changes.accept(new Change.RoomPut(room.profile(), room.node(), room.bytes())));
+                    changes.accept(
+                            new Change.DiskSpacePut(
+                                    room.profile(), room.node(), Optional.of(room.space()))));
         }
     }
 
@@ -127,10 +131,7 @@ final class AssembledSystems {
                 facts(profile, StorageFact.Closed.class)
                         .map(StorageFact.Closed::node)
                         .collect(Collectors.toSet()),
-                Vendors.ALL.stream()
-                        .filter(vendor -> vendor.name().equals(profile.name()))
-                        .flatMap(vendor -> vendor.affinityAdvice().stream())
-                        .findFirst());
+                Vendors.named(profile.name()).flatMap(StorageVendor::affinityAdvice));
     }
 
     private static boolean isOfSystem(StorageFact fact) {
@@ -180,10 +181,7 @@ final class AssembledSystems {
                                         StorageFact.ChangedDisks::node,
                                         StorageFact.ChangedDisks::disks,
                                         (first, _) -> first)),
-                Vendors.ALL.stream()
-                        .filter(vendor -> vendor.name().equals(profile.name()))
-                        .findFirst()
-                        .flatMap(StorageVendor::toAddDiskAnew),
+                Vendors.named(profile.name()).flatMap(StorageVendor::toAddDiskAnew),
                 facts(profile, StorageFact.Does.class)
                         .map(StorageFact.Does::habit)
                         .collect(Collectors.toSet()),

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.policy.Amount;
+import dev.holdfast.view.CopyNeeds;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copies;
 import dev.holdfast.view.VolumeState.Copy;
@@ -50,7 +51,13 @@ class StorageAnswersTest {
                                 Amount.Word.One,
                                 "linstor",
                                 new VolumeState.Traits(
-                                        true, "", false, false, 0, Optional.empty(), Map.of())));
+                                        true,
+                                        "",
+                                        false,
+                                        false,
+                                        CopyNeeds.UNKNOWN,
+                                        Optional.empty(),
+                                        Map.of())));
     }
 
     @Test

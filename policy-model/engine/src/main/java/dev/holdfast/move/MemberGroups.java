@@ -56,14 +56,26 @@ final class MemberGroups {
 
         /** The group with one member added in another way than it is now. */
         GroupBounds with(PodState member, BiConsumer<GroupBuilder, PodState> instead) {
-            BiConsumer<GroupBuilder, PodState> add =
-                    (builder, pod) -> {
-                        if (pod.name().equals(member.name())) {
-                            instead.accept(builder, member);
-                        } else {
-                            builder.addNow(pod);
-                        }
-                    };
+            return of((builder, pod) -> {
+                if (pod.name().equals(member.name())) {
+                    instead.accept(builder, member);
+                } else {
+                    builder.addNow(pod);
+                }
+            });
+        }
+
+        /**
+         * The group with one member as it is given, once all copies have followed their pods.
+         * Otherwise a member would be moved again while its copy is on its way.
+         */
+        GroupBounds withFollowingCopies(PodState member) {
+            return of((builder, pod) ->
+                    builder.withFollowingCopies()
+                            .addNow(pod.name().equals(member.name()) ? member : pod));
+        }
+
+        private GroupBounds of(BiConsumer<GroupBuilder, PodState> add) {
             return reported == null
                     ? Survival.bounds(context, members, all.missing(), add)
                     : reported.bounds(builder -> members.forEach(pod -> add.accept(builder, pod)));
@@ -119,7 +131,7 @@ final class MemberGroups {
     GoalStanding standing(List<Group> groups, PodState member) {
         List<GoalStanding.OfGoal> goals = new ArrayList<>();
         for (Group group : groups) {
-            GroupBounds bounds = group.with(member, GroupBuilder::addNow);
+            GroupBounds bounds = group.withFollowingCopies(member);
             boolean certain = group.isCertain() && !bounds.isLargerThanDeclared();
             for (Goal goal : group.context.role().survive()) {
                 Question question = group.context.question(goal);

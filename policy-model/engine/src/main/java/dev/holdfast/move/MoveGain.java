@@ -3,6 +3,7 @@ package dev.holdfast.move;
 import dev.holdfast.fit.Successor;
 import dev.holdfast.move.MemberGroups.Group;
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.FollowingCopy;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeAffinity;
@@ -61,7 +62,8 @@ final class MoveGain {
         List<NodeClasses> classes =
                 view.policiesOf(pod).stream().map(its -> view.classes(its.policy())).toList();
         BitSet occupied = occupied();
-        Map<List<Integer>, Boolean> free = new HashMap<>();
+        List<FollowingCopy> following = FollowingCopy.among(view, DataVolume.allOf(view, pod));
+        Map<List<Object>, Boolean> free = new HashMap<>();
         for (int id : view.matching(Successor.of(view, pod).constraints().affinity())) {
             @Nullable NodeState node = view.node(id);
             work.add(5);
@@ -71,7 +73,10 @@ final class MoveGain {
                     || !volumes.stream().allMatch(affinity -> affinity.matches(node))) {
                 continue;
             }
-            List<Integer> kind = classes.stream().map(its -> its.of(id)).toList();
+            List<Object> kind =
+                    List.of(
+                            classes.stream().map(its -> its.of(id)).toList(),
+                            following.stream().map(copy -> copy.places().on(node)).toList());
             if (occupied.get(id)
                     ? isOn(node.name())
                     : free.computeIfAbsent(kind, _ -> isOn(node.name()))) {

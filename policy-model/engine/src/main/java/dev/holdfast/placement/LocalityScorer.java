@@ -51,7 +51,9 @@ public final class LocalityScorer implements NodeScorer {
         this.refused = refused;
         this.copies = ScoredPod.copiesOf(view, pod);
         this.abstention =
-                copies.isEmpty() && VolumeInUse.of(view, pod).isEmpty()
+                copies.isEmpty()
+                                && VolumeInUse.of(view, pod).isEmpty()
+                                && !fitsOnlySomeNodes(view, pod)
                         ? Optional.of(withoutCopies(view, pod))
                         : Optional.empty();
         this.hasScores =
@@ -67,6 +69,13 @@ public final class LocalityScorer implements NodeScorer {
     /** Returns why no node is preferred for the pod's data, or empty if some node is. */
     public Optional<Abstention> abstention() {
         return abstention;
+    }
+
+    /** Whether a new volume follows the pod, and some nodes have no room for it. */
+    private static boolean fitsOnlySomeNodes(ClusterView view, PodState pod) {
+        return ScoredPod.followingOf(view, pod).stream()
+                .mapToInt(copy -> copy.nodes().reached().cardinality())
+                .anyMatch(nodes -> nodes > 0 && nodes < view.nodeCount());
     }
 
     private static Abstention withoutCopies(ClusterView view, PodState pod) {

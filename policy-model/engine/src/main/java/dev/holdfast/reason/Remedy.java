@@ -49,7 +49,7 @@ public interface Remedy {
                             ? ""
                             : "; that needs node "
                                     + names(deadNodes)
-                                    + ", so bring it back, or fence it as holdfast survive says");
+                                    + ", so bring it back, or fence or delete it as holdfast survive says");
         }
     }
 

@@ -290,6 +290,21 @@ public sealed interface StorageRemedy extends Remedy {
         }
     }
 
+    /** A drain has wiped the disks of some nodes, and the storage system still calls them Ready. */
+    record AddUnnoticedDisks(String system, List<String> nodes) implements NoRebuild {
+        @Override
+        public String cause() {
+            return "a drain has wiped %s, which %s may not have noticed yet"
+                    .formatted(String.join(", ", nodes), system);
+        }
+
+        @Override
+        public String action() {
+            return "remove the wiped disks of %s in %s and add them anew, unless that is done"
+                    .formatted(String.join(", ", nodes), system);
+        }
+    }
+
     /**
      * The storage system uses wiped disks again only when they are removed and added anew.
      *

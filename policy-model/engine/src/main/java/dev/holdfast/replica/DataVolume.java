@@ -299,7 +299,7 @@ public record DataVolume(
             return "volume " + claim.volume().get() + " is not in the data that was read";
         }
         return switch (volume.copies()) {
-            case VolumeState.Copies.Unknown(String cause, _, _) ->
+            case VolumeState.Copies.Unknown(String cause, _, _, _) ->
                     // Without its name, the cause stands once for all volumes of a class.
                     (annotation == null
                                     ? "copies of volume " + volume.name()
@@ -356,6 +356,11 @@ public record DataVolume(
      */
     public boolean followsPod() {
         return unbound() && copies() == null;
+    }
+
+    /** Whether the place of the data may depend on the node that the pod gets. */
+    public boolean goesWhereItsPodRuns() {
+        return unbound() || awaitsCopies() || (volume != null && volume.needs().follows());
     }
 
     /** Whether the volume gets its first copies only once a pod has a node. */

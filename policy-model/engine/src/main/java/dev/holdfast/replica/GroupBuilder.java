@@ -54,6 +54,15 @@ public final class GroupBuilder {
         return this;
     }
 
+    /**
+     * Counts each {@link FollowingCopy} as made, as a placement does. Call this before a member is
+     * added.
+     */
+    public GroupBuilder withFollowingCopies() {
+        volumes.supposeFollowingCopies();
+        return this;
+    }
+
     /** Overrides the quorum sizes that the role would give a group of this size. */
     public GroupBuilder needing(QuorumNeeds instead) {
         needs = instead;

@@ -6,6 +6,7 @@ import dev.holdfast.quorum.Assume;
 import dev.holdfast.quorum.SiteNeed;
 import dev.holdfast.view.NamedPlaces;
 import dev.holdfast.view.NodeAffinity;
+import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StorageSystemState;
 import dev.holdfast.view.Topology;
@@ -16,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -42,11 +44,14 @@ final class MemberVolumes {
     /** By storage system, what its own quorum needs. */
     private final Map<String, SiteNeed> quorums = new HashMap<>();
 
-    /**
-     * The results by pod name, where they do not depend on the pod's site. Null until {@link
-     * #remember} is called.
-     */
-    private @Nullable Map<String, Volumes> cached;
+    /** The results by pod name. Null until {@link #remember} is called. */
+    private @Nullable Map<String, Cached> cached;
+
+    /** Whether a {@link FollowingCopy} counts as made. */
+    private boolean copiesFollow;
+
+    /** A result, and the only site of the pod for which it holds; empty for any. */
+    private record Cached(Volumes volumes, OptionalInt site) {}
 
     /**
      * @param unknown collects a clause for each fact that had to be assumed
@@ -58,6 +63,11 @@ final class MemberVolumes {
         this.sites = sites;
         this.unknown = unknown;
         this.copies = new CopySites(context, assume, sites, unknown, storageLost);
+        this.copiesFollow = context.placing();
+    }
+
+    void supposeFollowingCopies() {
+        copiesFollow = true;
     }
 
     /**
@@ -75,8 +85,8 @@ final class MemberVolumes {
 
     /** Returns what a member's volumes need while its pod is at a site, or nowhere (-1). */
     Volumes of(PodState pod, int site) {
-        @Nullable Volumes hit = cached == null ? null : cached.get(pod.name());
-        return hit == null ? read(pod, site) : hit;
+        @Nullable Cached hit = cached == null ? null : cached.get(pod.name());
+        return hit != null && hit.site.orElse(site) == site ? hit.volumes : read(pod, site);
     }
 
     /**
@@ -142,7 +152,7 @@ final class MemberVolumes {
                     HostData.isStoredOutside(context.view(), pod) ? SiteNeed.NOTHING : home(home));
         }
         Volumes volumes = new Volumes(new SiteNeed[data.size()], new SiteNeed[data.size()]);
-        boolean bound = true;
+        boolean dependsOnHome = false;
         for (int i = 0; i < data.size(); i++) {
             SiteNeed serving = volume(first.volume(), data.get(i), home, true);
             volumes.serving[i] = serving;
@@ -150,7 +160,7 @@ final class MemberVolumes {
                     serving.count() > 1
                             ? volume(first.volume(), data.get(i), home, false)
                             : serving;
-            bound &= !data.get(i).unbound();
+            dependsOnHome |= data.get(i).goesWhereItsPodRuns();
             if (isDoubtful(serving, pod)
                     && Contradiction.inVolume(context.view(), first.volume(), data.get(i))) {
                 unknown.add(Contradiction.cause(pod, data.get(i)));
@@ -177,8 +187,11 @@ final class MemberVolumes {
             }
             volumes = volumes.alsoServing(quorum);
         }
-        if (bound && cached != null) {
-            cached.put(pod.name(), volumes);
+        if (cached != null) {
+            cached.put(
+                    pod.name(),
+                    new Cached(
+                            volumes, dependsOnHome ? OptionalInt.of(home) : OptionalInt.empty()));
         }
         return volumes;
     }
@@ -207,6 +220,11 @@ final class MemberVolumes {
      *     data
      */
     private SiteNeed volume(Volume declared, DataVolume data, int home, boolean toAttach) {
+        @Nullable SiteNeed supposed =
+                copiesFollow ? ofFollowingCopy(declared, data, home, toAttach) : null;
+        if (supposed != null) {
+            return supposed;
+        }
         // While a node is being chosen for a pod, its new volume is expected to appear there.
         if (context.placing() && data.awaitsCopies()) {
             return home(home);
@@ -230,6 +248,37 @@ final class MemberVolumes {
         }
         String name = volume == null ? data.mount().claim() : volume.name();
         return copies.of(name, declared, listed, toAttach);
+    }
+
+    /**
+     * Returns what a volume needs once its copy has followed its pod; null if that changes nothing.
+     */
+    private @Nullable SiteNeed ofFollowingCopy(
+            Volume declared, DataVolume data, int home, boolean toAttach) {
+        @Nullable FollowingCopy copy = FollowingCopy.of(context.view(), data).orElse(null);
+        @Nullable NodeState node =
+                copy == null
+                        ? null
+                        : Optional.ofNullable(sites.node(home))
+                                .map(context.view()::node)
+                                .orElse(null);
+        if (copy == null || node == null) {
+            return null;
+        }
+        if (!data.isListed()) {
+            return copy.places().on(node).isNo()
+                    ? unknownPlace(
+                            "%s takes no copy of claim %s".formatted(node.name(), copy.claim()))
+                    : null;
+        }
+        return copy.after(node)
+                .map(moved ->
+                        copies.of(
+                                moved.name(),
+                                declared,
+                                (VolumeState.Copies.Listed) moved.copies(),
+                                toAttach))
+                .orElse(null);
     }
 
     /** Returns the sites that the volume's storage system needs for its own quorum. */

@@ -206,6 +206,11 @@ public record HeldMembers(List<OfNode> nodes, Map<String, List<Operation>> regai
         return nodes.stream().filter(node -> !node.movable.isEmpty()).map(OfNode::command).toList();
     }
 
+    /** Whether the data of some member is only on one of the nodes. */
+    public boolean haveOnlyData() {
+        return !all(OfNode::bound).isEmpty();
+    }
+
     /** What that brings back. */
     public String effect() {
         StringBuilder again = new StringBuilder();

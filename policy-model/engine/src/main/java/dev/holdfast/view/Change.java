@@ -45,8 +45,8 @@ public sealed interface Change {
     /** How to tell whether the managers of storage systems run. It replaces the earlier list. */
     record ManagersPut(List<StorageManagers> all) implements Change {}
 
-    /** The size of the largest new copy that a storage system can put on a node; 0 for none. */
-    record RoomPut(String system, String node, long bytes) implements Change {}
+    /** The free space of a storage system on a node; empty if it is not known any more. */
+    record DiskSpacePut(String system, String node, Optional<DiskSpace> space) implements Change {}
 
     /** A CSIDriver was added, changed or removed. One that is gone requires no attachment. */
     record DriverPut(String name, boolean attachRequired) implements Change {}

@@ -2,6 +2,7 @@ package dev.holdfast.view;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -89,9 +90,20 @@ public interface ClassRules {
         return false;
     }
 
-    /** Returns the room on each disk of a node that a volume may use; empty if not read. */
-    default Optional<List<Long>> roomOn(NodeState node, long size) {
-        return Optional.empty();
+    /**
+     * Returns a function that gives the room on each disk of a node that a volume may use, or empty
+     * if those disks were not read.
+     *
+     * @param size what a disk must promise to the copy, in thousandths of a byte
+     * @param used what the copy fills at once
+     */
+    default Function<NodeState, Optional<List<Long>>> roomFor(long size, long used) {
+        return _ -> Optional.empty();
+    }
+
+    /** Whether a volume gets a copy on each node that its pod moves to. */
+    default boolean followsPod() {
+        return false;
     }
 
     /** Names a disk that takes copies. */

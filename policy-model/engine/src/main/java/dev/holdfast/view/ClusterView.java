@@ -747,11 +747,16 @@ public final class ClusterView {
         return found;
     }
 
+    /** Returns what a storage system says about the free space on a node, or null. */
+    public @Nullable DiskSpace diskSpace(String system, String node) {
+        return parts.diskSpace.get(system, node);
+    }
+
     /**
-     * Returns the size of the largest new copy that a storage system can put on a node; 0 if that
-     * is not known.
+     * Returns the volumes that follow a pod to a node, and whose copy there has not begun, in no
+     * order.
      */
-    public long roomForCopy(String system, String node) {
-        return Objects.requireNonNullElse(parts.room.get(system, node), 0L);
+    public List<VolumeState> arrivingOn(String node) {
+        return parts.arriving.byNode().valuesOf(node);
     }
 }

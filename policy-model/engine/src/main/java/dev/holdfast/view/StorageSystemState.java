@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,15 +107,21 @@ public record StorageSystemState(
             return pod.namespace().equals(namespace) && pod.name().startsWith(prefix);
         }
 
-        /** Returns the nodes that can get a new copy now, in no order. */
-        public Stream<NodeState> targets(ClusterView view) {
-            return view.pods(namespace).stream()
-                    .filter(pod -> pod.ready() && has(pod))
-                    .flatMap(pod -> pod.node().map(view::node).stream())
-                    .filter(node ->
-                            node.ready() && node.schedulable() && !closed.containsKey(node.name()))
-                    .distinct();
+        /** Returns the names of the nodes on which one of those pods is Ready. */
+        public Set<String> servedNodes(ClusterView view) {
+            return view.shared(
+                            Served.class,
+                            List.of(Served.class, namespace, prefix),
+                            () ->
+                                    new Served(
+                                            view.pods(namespace).stream()
+                                                    .filter(pod -> pod.ready() && has(pod))
+                                                    .flatMap(pod -> pod.node().stream())
+                                                    .collect(Collectors.toSet())))
+                    .nodes;
         }
+
+        private record Served(Set<String> nodes) {}
     }
 
     /** Returns how many voters must run, or 0 if the system has no quorum. */

@@ -6,10 +6,12 @@ import dev.holdfast.policy.PolicySpec.Enforcement;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,8 +36,16 @@ final class ViewParts {
     PersistentMap<String, StorageClassState> storageClasses = PersistentMap.empty();
     PersistentMap<String, StorageSystemState> storageSystems = PersistentMap.empty();
 
-    /** By storage system and node, the size of the largest new copy. */
-    Grouped<Long> room = Grouped.empty();
+    /** By storage system and node. */
+    Grouped<DiskSpace> diskSpace = Grouped.empty();
+
+    ArrivingCopies arriving = ArrivingCopies.NONE;
+
+    /**
+     * Whether a volume that follows its pod was ever seen. Until then, {@link #arriving} costs
+     * nothing.
+     */
+    private boolean copiesFollow;
 
     Grouped<StatefulSetState> owners = Grouped.empty();
     Grouped<PolicyMembers> policies = Grouped.empty();
@@ -96,7 +106,9 @@ final class ViewParts {
         storageClasses = before.storageClasses;
         storageSystems = before.storageSystems;
         managers = before.managers;
-        room = before.room;
+        diskSpace = before.diskSpace;
+        arriving = before.arriving;
+        copiesFollow = before.copiesFollow;
         owners = before.owners;
         policies = before.policies;
         pending = before.pending;
@@ -213,16 +225,25 @@ final class ViewParts {
             case Change.PodGone(String namespace, String name) -> removePod(namespace, name);
             case Change.ClaimPut(ClaimState claim) -> put(claim);
             case Change.ClaimGone(String namespace, String name) -> removeClaim(namespace, name);
-            case Change.VolumePut(VolumeState volume) ->
-                    volumes = volumes.with(volume.name(), volume);
-            case Change.VolumeGone(String name) -> volumes = volumes.without(name);
+            case Change.VolumePut(VolumeState volume) -> {
+                volumes = volumes.with(volume.name(), volume);
+                copiesFollow |= volume.needs().follows();
+                updateArriving(volume.name());
+            }
+            case Change.VolumeGone(String name) -> {
+                volumes = volumes.without(name);
+                updateArriving(name);
+            }
             case Change.StorageClassPut(StorageClassState it) ->
                     storageClasses = storageClasses.with(it.name(), it);
             case Change.ManagersPut(List<StorageManagers> all) -> managers = all;
             case Change.StorageSystemPut(StorageSystemState it) ->
                     storageSystems = storageSystems.with(it.name(), it);
-            case Change.RoomPut(String system, String node, long bytes) ->
-                    room = bytes > 0 ? room.with(system, node, bytes) : room.without(system, node);
+            case Change.DiskSpacePut(String system, String node, var space) ->
+                    diskSpace =
+                            space.isPresent()
+                                    ? diskSpace.with(system, node, space.get())
+                                    : diskSpace.without(system, node);
             case Change.StorageClassGone(String name) ->
                     storageClasses = storageClasses.without(name);
             case Change.StatefulSetPut(StatefulSetState owner) -> {
@@ -292,6 +313,7 @@ final class ViewParts {
             }
             mount(pod, true);
         }
+        updateArriving(pod);
         List<PolicyMembers> concerned = policiesOf(pod);
         if (before == null
                 || !before.labels().equals(pod.labels())
@@ -350,6 +372,7 @@ final class ViewParts {
         }
         mount(before, false);
         pods = pods.without(namespace, name);
+        updateArriving(before);
         bound = bound.after(before, null);
         locality = locality.after(before, null);
         ended = ended.without(namespace, name);
@@ -375,6 +398,34 @@ final class ViewParts {
         }
     }
 
+    private void updateArriving(PodState pod) {
+        if (copiesFollow) {
+            for (PodState.Mount mount : pod.claims()) {
+                Optional.ofNullable(claims.get(pod.namespace(), mount.claim()))
+                        .flatMap(ClaimState::volume)
+                        .ifPresent(this::updateArriving);
+            }
+        }
+    }
+
+    private void updateArriving(String volumeName) {
+        if (!copiesFollow) {
+            return;
+        }
+        @Nullable VolumeState volume = volumes.get(volumeName);
+        @Nullable ClaimState claim = claimByVolume.get(volumeName);
+        if (volume == null || claim == null || !volume.needs().follows()) {
+            arriving = arriving.without(volumeName);
+            return;
+        }
+        List<PodState> users =
+                Stream.ofNullable(mounts.get(claim.namespace(), claim.name()))
+                        .flatMap(names -> names.values().stream())
+                        .flatMap(name -> Stream.ofNullable(pods.get(claim.namespace(), name)))
+                        .toList();
+        arriving = arriving.with(volume, users);
+    }
+
     /** Updates {@link #idleClaims} after a claim or its pods have changed. */
     private void updateIdleClaim(String namespace, String name) {
         @Nullable ClaimState claim = claims.get(namespace, name);
@@ -389,6 +440,7 @@ final class ViewParts {
         claims = claims.with(claim.namespace(), claim.name(), claim);
         if (claim.volume().isPresent()) {
             claimByVolume = claimByVolume.with(claim.volume().get(), claim);
+            updateArriving(claim.volume().get());
         }
         updateIdleClaim(claim.namespace(), claim.name());
     }
@@ -402,6 +454,7 @@ final class ViewParts {
         updateIdleClaim(namespace, name);
         if (before.volume().isPresent()) {
             claimByVolume = claimByVolume.without(before.volume().get());
+            updateArriving(before.volume().get());
         }
     }
 

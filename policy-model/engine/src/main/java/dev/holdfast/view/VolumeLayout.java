@@ -100,6 +100,11 @@ public record VolumeLayout(
         BLOCK_DISK,
         /** The class has a frontend of Longhorn that its CSI driver does not attach. */
         NEVER_ATTACHED,
+        /**
+         * Longhorn backs the volume up in blocks of 16 MiB, and its size must be a multiple of
+         * that.
+         */
+        LARGE_BACKUP_BLOCKS,
         /** A copy takes room only as it is written. */
         THIN,
         /** Longhorn lets two nodes attach the volume while a virtual machine migrates. */

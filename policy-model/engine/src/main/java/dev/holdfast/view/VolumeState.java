@@ -181,6 +181,26 @@ public record VolumeState(
         return copies instanceof Copies.Unknown unknown && unknown.silent();
     }
 
+    /** Returns what one more copy of the volume needs. */
+    public CopyNeeds needs() {
+        return switch (copies) {
+            case Copies.Listed listed -> listed.traits().needs();
+            case Copies.Unknown unknown -> unknown.needs();
+            case Copies.FromAffinity _, Copies.Elsewhere _ -> CopyNeeds.UNKNOWN;
+        };
+    }
+
+    /** Whether a disk of a node has promised space to a copy already, current or not. */
+    public boolean takesSpaceOn(String node) {
+        return copies instanceof Copies.Listed listed
+                && listed.copies().stream()
+                        .anyMatch(copy ->
+                                copy.node().equals(node)
+                                        && copy.hasData()
+                                        && copy.state() != Copy.State.DiskFailed
+                                        && copy.state() != Copy.State.Leaving);
+    }
+
     public VolumeState withCopies(Copies others) {
         return new VolumeState(
                 name,
@@ -374,11 +394,13 @@ public record VolumeState(
          * @param silent true if the storage system is known to keep copies on nodes and does not
          *     say on which; false if nothing is known about the system
          * @param unused whether it never held data, and gets its copies with its first attachment
+         * @param needs what each of those copies needs
          */
-        record Unknown(String cause, boolean silent, boolean unused) implements Copies {
+        record Unknown(String cause, boolean silent, boolean unused, CopyNeeds needs)
+                implements Copies {
             /** Creates the state of a volume that may hold data. */
             public Unknown(String cause, boolean silent) {
-                this(cause, silent, false);
+                this(cause, silent, false, CopyNeeds.UNKNOWN);
             }
 
             /**
@@ -397,8 +419,7 @@ public record VolumeState(
      * @param writer the host where it is in use; empty text if none is known
      * @param unused whether it never held data
      * @param pinned whether it attaches only where its copy is, and that copy cannot move
-     * @param followingBytes its size if its storage system makes a copy on the node of its pod;
-     *     else 0
+     * @param needs what one more copy needs
      * @param share present if pods reach it through a file server: that server's node, or empty
      *     text while none runs
      * @param habits those in which it differs from the settings of its storage system
@@ -408,12 +429,12 @@ public record VolumeState(
             String writer,
             boolean unused,
             boolean pinned,
-            long followingBytes,
+            CopyNeeds needs,
             Optional<String> share,
             Map<StorageHabit, Boolean> habits) {
         /** The traits of an ordinary volume. */
         public static final Traits NONE =
-                new Traits(false, "", false, false, 0, Optional.empty(), Map.of());
+                new Traits(false, "", false, false, CopyNeeds.UNKNOWN, Optional.empty(), Map.of());
     }
 
     /**

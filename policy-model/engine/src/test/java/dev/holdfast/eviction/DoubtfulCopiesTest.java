@@ -14,6 +14,7 @@ import dev.holdfast.testkit.Answers;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.CopyNeeds;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
@@ -173,7 +174,7 @@ final class DoubtfulCopiesTest {
                 .volume(
                         "db-0",
                         NodeAffinity.ANYWHERE,
-                        new VolumeState.Copies.Unknown("it is new", true, true));
+                        new VolumeState.Copies.Unknown("it is new", true, true, CopyNeeds.UNKNOWN));
 
         assertThat(places()).hasSize(5);
     }
@@ -198,7 +199,13 @@ final class DoubtfulCopiesTest {
                                 Amount.Word.One,
                                 source,
                                 new VolumeState.Traits(
-                                        true, "", false, false, 0, Optional.empty(), Map.of())));
+                                        true,
+                                        "",
+                                        false,
+                                        false,
+                                        CopyNeeds.UNKNOWN,
+                                        Optional.empty(),
+                                        Map.of())));
 
         assertThat(goals()).containsExactly(node, Result.UNKNOWN);
     }

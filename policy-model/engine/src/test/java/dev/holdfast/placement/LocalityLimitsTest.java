@@ -9,6 +9,7 @@ import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.testkit.Answers;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
+import dev.holdfast.view.CopyNeeds;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodAnnotations;
@@ -107,7 +108,8 @@ final class LocalityLimitsTest {
                 .volume(
                         "db-0",
                         NodeAffinity.ANYWHERE,
-                        new VolumeState.Copies.Unknown("not placed yet", true, true))
+                        new VolumeState.Copies.Unknown(
+                                "not placed yet", true, true, CopyNeeds.UNKNOWN))
                 .claim("new", Map.of(), Optional.empty())
                 .mount("db-0", "new");
         assertThat(verdicts()).isEqualTo(ONLY_COPY);

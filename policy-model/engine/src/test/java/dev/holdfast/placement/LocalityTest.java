@@ -11,6 +11,7 @@ import dev.holdfast.testkit.Answers;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.CopyNeeds;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
@@ -154,7 +155,13 @@ final class LocalityTest {
                         One,
                         "storage",
                         new VolumeState.Traits(
-                                false, "", false, false, 0, Optional.of("b1"), Map.of()));
+                                false,
+                                "",
+                                false,
+                                false,
+                                CopyNeeds.UNKNOWN,
+                                Optional.of("b1"),
+                                Map.of()));
         SmallCluster cluster = cluster("db-0").volume("db-0", NodeAffinity.ANYWHERE, copies);
 
         assertThat(order(cluster, "db-0")).isEqualTo("none");

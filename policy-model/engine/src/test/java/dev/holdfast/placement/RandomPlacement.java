@@ -9,6 +9,8 @@ import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.CopyNeeds;
+import dev.holdfast.view.DiskSpace;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
@@ -107,7 +109,9 @@ public final class RandomPlacement {
             labels.remove(ZONE);
         }
         cluster.node(name, labels);
-        cluster.put(new Change.RoomPut("storage", name, pick(0, 100, 1000)));
+        cluster.put(
+                new Change.DiskSpacePut(
+                        "storage", name, Optional.of(new DiskSpace.Largest(pick(0, 100, 1000)))));
         nodes.add(name);
         long now = NOW.getEpochSecond();
         switch (dice.nextInt(30)) {
@@ -234,7 +238,16 @@ public final class RandomPlacement {
                 pick(Amount.Word.One, Amount.Word.Majority),
                 "storage",
                 new VolumeState.Traits(
-                        false, "", false, false, pick(0, 0, 500), Optional.empty(), Map.of()));
+                        false,
+                        "",
+                        false,
+                        false,
+                        pick(
+                                CopyNeeds.UNKNOWN,
+                                CopyNeeds.UNKNOWN,
+                                CopyNeeds.following("storage", 500)),
+                        Optional.empty(),
+                        Map.of()));
     }
 
     private void putIntoReplicaSet(String name) {

@@ -12,6 +12,7 @@ import dev.holdfast.report.ReportDocument;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.CopyNeeds;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
@@ -207,7 +208,13 @@ public final class SmallCluster {
                         Amount.Word.One,
                         "storage",
                         new VolumeState.Traits(
-                                false, "", false, true, 0, Optional.empty(), Map.of())));
+                                false,
+                                "",
+                                false,
+                                true,
+                                CopyNeeds.UNKNOWN,
+                                Optional.empty(),
+                                Map.of())));
     }
 
     /** One more data volume of a pod, of which this is known. */

@@ -104,8 +104,7 @@ final class ReplicatedDisks {
                 world.view().claims(NAMESPACE).stream()
                         .sorted(Comparator.comparing(ClaimState::name))
                         .toList()) {
-            if (claim.volume().isEmpty()
-                    && model.create("pv-" + claim.uid(), world.setting.copies())) {
+            if (claim.volume().isEmpty() && create("pv-" + claim.uid())) {
                 world.put(new Change.ClaimPut(claim.boundTo("pv-" + claim.uid())));
             }
         }
@@ -120,6 +119,14 @@ final class ReplicatedDisks {
                             node -> model.attach(volume, node), () -> model.detach(volume));
         }
         publish();
+    }
+
+    private boolean create(String volume) {
+        if (world.setting.disks() != World.Disks.FOLLOWING) {
+            return model.create(volume, world.setting.copies());
+        }
+        model.createFollowing(volume, world.setting.copies());
+        return true;
     }
 
     private void startManagers() {

@@ -107,7 +107,7 @@ record Scheduler(World world) {
             world.put(
                     new Change.VolumePut(
                             switch (world.setting.disks()) {
-                                case REPLICATED, BESIDE_REPLICATED ->
+                                case REPLICATED, FOLLOWING, BESIDE_REPLICATED ->
                                         throw new IllegalStateException("Longhorn makes these");
                                 case ZONAL -> tiedTo(name, ZONE, node);
                                 case LOCAL, ENDANGERED -> tiedTo(name, HOST, node);

@@ -29,6 +29,9 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
     /** The first seed of those that only ask where a change ends: see {@link Changes}. */
     static final long CHANGING = 3_000_000;
 
+    /** This seed and the lower ones have volumes with one copy that follows its pod. */
+    static final long FOLLOWING = -1_000_000;
+
     /** These tell more than the others, so they come more often. */
     private static final List<Kind> KINDS =
             Stream.concat(
@@ -91,14 +94,15 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
                     List.of("a1", "a2", "a3", "b1", "b2", "b3", "c1", "c2", "c3"));
 
     /**
-     * The seeds of so many stories, of a twentieth as many that destroy local disks, and of as many
-     * about changes.
+     * The seeds of so many stories, of a twentieth as many that destroy local disks, of as many
+     * about changes, and of a tenth as many whose copies follow.
      */
     static LongStream seeds(long stories) {
         return Stream.of(
                         LongStream.range(-stories / 2, (stories + 1) / 2),
                         LongStream.range(WIPED, WIPED + stories / 20),
-                        LongStream.range(CHANGING, CHANGING + stories / 20))
+                        LongStream.range(CHANGING, CHANGING + stories / 20),
+                        LongStream.range(FOLLOWING - stories / 10, FOLLOWING))
                 .flatMapToLong(seeds -> seeds);
     }
 
@@ -197,11 +201,12 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
         }
         World.Disks disks =
                 random.nextBoolean() ? World.Disks.REPLICATED : World.Disks.BESIDE_REPLICATED;
+        boolean follows = setting.seed() <= FOLLOWING;
         return new Story(
                 new World.Setting(
                         setting.database(),
-                        disks,
-                        1 + random.nextInt(3),
+                        follows ? World.Disks.FOLLOWING : disks,
+                        follows ? 1 : 1 + random.nextInt(3),
                         setting.ordered(),
                         nodes,
                         setting.seed()),

@@ -65,7 +65,9 @@ final class World {
         NETWORK,
         /** With copies on nodes. */
         REPLICATED,
-        /** The same with {@code dataLocality: Required}. */
+        /** With one copy, which follows its pod. */
+        FOLLOWING,
+        /** With copies on nodes, and {@code dataLocality: Required}. */
         BESIDE_REPLICATED;
 
         boolean areEndangered() {

@@ -5,7 +5,6 @@ import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.AcceptedPauses;
-import dev.holdfast.eviction.volume.ClosedNodes;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.fit.NodeFit;
@@ -14,6 +13,7 @@ import dev.holdfast.move.StayReason;
 import dev.holdfast.operations.drain.DrainProgress.Event;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ShellCommand;
+import dev.holdfast.replica.CopyPlaces;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
@@ -241,29 +241,55 @@ final class PlacementRepair {
      */
     private List<String> fix(ClusterView view, Moves moves, List<Candidate> candidates) {
         if (candidates.isEmpty()) {
-            return List.of(
-                    "To fix it, run: "
-                            + ShellCommand.of("holdfast", "advise", "-n", before.namespace()));
+            return Stream.concat(
+                            toOpen(
+                                    view,
+                                    moves.members(),
+                                    before.places().values().stream()
+                                            .map(RoleBaseline.Place::node)
+                                            .toList()),
+                            Stream.of(
+                                    "To fix it, run: "
+                                            + ShellCommand.of(
+                                                    "holdfast",
+                                                    "advise",
+                                                    "-n",
+                                                    before.namespace())))
+                    .toList();
         }
         Candidate first = candidates.getFirst();
-        boolean copyMustMove =
-                DataVolume.allOf(view, first.pod).stream().anyMatch(DataVolume::isListed)
-                        && moves.obstacle(first.pod, first.to)
-                                .filter(stay ->
-                                        stay.cause() == StayReason.Cause.VOLUME_CANNOT_FOLLOW)
-                                .isPresent();
         String fix =
-                copyMustMove
+                needsAnotherCopy(view, moves, first)
                         ? "To fix it, have the storage system move a copy of the volumes of %s to one of these nodes, and then restart the pod: %s"
                                 .formatted(first.pod.key(), Wording.names(first.to))
                         : "To fix it, run: "
                                 + context.options().move(first.pod, /* destroyed= */ false);
-        return Stream.concat(
-                        ClosedNodes.toOpen(view, first.pod, first.to)
-                                .map(remedy -> "First " + remedy.text())
-                                .stream(),
-                        Stream.of(fix))
-                .toList();
+        return Stream.concat(toOpen(view, List.of(first.pod), first.to), Stream.of(fix)).toList();
+    }
+
+    /**
+     * Whether a member's listed copies keep it from a node, or would leave it no better off there.
+     */
+    private static boolean needsAnotherCopy(ClusterView view, Moves moves, Candidate member) {
+        return DataVolume.allOf(view, member.pod).stream().anyMatch(DataVolume::isListed)
+                && !member.to.isEmpty()
+                && (member.to.stream().noneMatch(node -> moves.gains(member.pod, node))
+                        || moves.obstacle(member.pod, member.to)
+                                .filter(stay ->
+                                        stay.cause() == StayReason.Cause.VOLUME_CANNOT_FOLLOW)
+                                .isPresent());
+    }
+
+    /** Returns the step, if there is one, before some nodes take copies of the members' volumes. */
+    private static Stream<String> toOpen(
+            ClusterView view, List<PodState> members, List<String> nodes) {
+        return members.stream()
+                .flatMap(pod -> DataVolume.allOf(view, pod).stream())
+                .filter(DataVolume::isListed)
+                .flatMap(data -> Stream.ofNullable(data.volume()))
+                .flatMap(volume -> CopyPlaces.of(view, volume).toOpen(nodes).stream())
+                .limit(1)
+                .map(remedy -> "First " + remedy.text());
     }
 
     /**

@@ -142,6 +142,11 @@ final class WaveApproval {
         return assess(seen, nodes).flatMap(DrainAssessor.Assessment::replacedCopies);
     }
 
+    /** Returns the state that was judged last. */
+    Questions seen() {
+        return seen;
+    }
+
     /** Explains a refused eviction, if a budget keeps the pod on a dead node. */
     Optional<String> heldOnDeadNode(PodState pod) {
         return pod

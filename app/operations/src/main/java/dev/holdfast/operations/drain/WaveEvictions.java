@@ -39,6 +39,7 @@ final class WaveEvictions {
     private final WaveApproval approval;
     private final LastPods lastPods;
     private final NodeSteps steps;
+    private final AwaitedCopies awaitedCopies;
 
     /** When pods were first seen in a switchover, by uid. */
     private final Map<String, Instant> switchovers = new HashMap<>();
@@ -54,6 +55,7 @@ final class WaveEvictions {
         this.approval = approval;
         this.lastPods = new LastPods(cluster, workloads);
         this.steps = steps;
+        this.awaitedCopies = new AwaitedCopies(context);
     }
 
     /** One round: evicts what is due, and marks the nodes that are empty. */
@@ -166,11 +168,24 @@ final class WaveEvictions {
             // They may not go together, but some of them may go first.
             due = approval.inTurn(steps.goingDown(), due);
         }
+        awaitedCopies.note(approval.seen(), steps.goingDown());
+        Map<String, String> awaited = new HashMap<>();
+        due.stream()
+                .filter(this::isOfStorage)
+                .flatMap(pod -> pod.node().stream())
+                .forEach(node -> awaitedCopies.of(node).ifPresent(why -> awaited.put(node, why)));
+        due =
+                due.stream()
+                        .filter(pod ->
+                                !(isOfStorage(pod)
+                                        && awaited.containsKey(pod.node().orElseThrow())))
+                        .toList();
         Map<String, NodeStep> byName = new HashMap<>();
         for (NodeStep step : nodesDue) {
             byName.put(step.name, step);
             step.obstacle =
                     (due.isEmpty() ? refusal : Optional.<String>empty())
+                            .or(() -> Optional.ofNullable(awaited.get(step.name)))
                             .or(() ->
                                     lastReady.stream()
                                             .filter(pod ->

@@ -3,7 +3,6 @@ package dev.holdfast.operations.drain;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.eviction.members.AcceptedPauses;
 import dev.holdfast.eviction.members.MemberLag;
-import dev.holdfast.eviction.volume.ClosedNodes;
 import dev.holdfast.eviction.volume.VolumeRepair;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
@@ -12,6 +11,7 @@ import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.StorageRemedy;
 import dev.holdfast.replica.DataPins;
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.DisksToAdd;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
@@ -312,7 +312,7 @@ final class WaveRecovery {
                             .stream()
                             .toList();
             String steps =
-                    ClosedNodes.wipedDisks(view, pod, home)
+                    DisksToAdd.forNewVolumes(view, pod, home)
                             .map(first -> "First %s. Then start it empty".formatted(first.action()))
                             .orElse("Start it empty");
             return Optional.of(

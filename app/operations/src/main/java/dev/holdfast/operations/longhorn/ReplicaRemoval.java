@@ -258,6 +258,9 @@ public final class ReplicaRemoval implements NodeRetirement {
                                 .filter(DrainNode::isInWave)
                                 .isEmpty()) {
                     longhorn.schedule(host, true)
+                            // Longhorn 1.13 refuses it without a Kubernetes Node, and nobody needs
+                            // it then.
+                            .filter(_ -> context.cluster().nodes().containsKey(host.node()))
                             .ifPresent(why ->
                                     obstacles.put(
                                             host.node(),

@@ -9,7 +9,8 @@
  *   <li>A Node with {@code allowScheduling: false} gets no new Replica ({@code
  *       scheduler/replica_scheduler.go}).
  *   <li>A change of a Node is refused while its disks are synced ({@code
- *       webhook/resources/node/validator.go}).
+ *       webhook/resources/node/validator.go}). Version 1.13.1 also refuses to switch scheduling on
+ *       once the Kubernetes Node is gone.
  *   <li>The deletion of a volume's last healthy Replica is refused, unless that has {@code
  *       evictionRequested}. So is that of the source of a linked clone ({@code
  *       webhook/resources/replica/validator.go}).

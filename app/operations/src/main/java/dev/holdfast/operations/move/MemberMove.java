@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -223,13 +224,17 @@ public final class MemberMove {
     /** Checks the move once more now that the pod has stopped, and returns the claims to delete. */
     private List<ClaimState> checkedAgain(Go before, MoveProgress progress) throws CommandFailed {
         AtomicReference<Optional<MoveDecision>> last = new AtomicReference<>(Optional.empty());
+        AtomicBoolean hasLostAVolume = new AtomicBoolean();
         steps.waiting()
                 .until(
                         MAX_REPORT_WAIT,
                         () -> {
                             try {
-                                MoveDecision decision =
-                                        ask(environment.read(), Optional.of(progress));
+                                Questions cluster = environment.read();
+                                MoveDecision decision = ask(cluster, Optional.of(progress));
+                                hasLostAVolume.set(
+                                        decision instanceof Go go
+                                                && go.hasLostAVolume(cluster.situation().view()));
                                 last.set(Optional.of(decision));
                                 return !(decision instanceof Refused refused && refused.unknown());
                             } catch (Unanswerable e) {
@@ -237,9 +242,12 @@ public final class MemberMove {
                             }
                         });
         Go go = MoveText.allowed(last.get().orElseThrow(), member.name(), "moved");
+        // kube-scheduler binds a pod whose volume has no copy, but that pod cannot start.
         boolean held =
                 member.pod()
-                        .filter(pod -> pod.uid().equals(go.pod().uid()) && pod.node().isEmpty())
+                        .filter(pod ->
+                                pod.uid().equals(go.pod().uid())
+                                        && (pod.node().isEmpty() || hasLostAVolume.get()))
                         .isPresent();
         if (!held || !uids(go).equals(uids(before))) {
             throw new CommandFailed(
@@ -277,6 +285,7 @@ public final class MemberMove {
      */
     private String finish(MoveProgress progress) throws CommandFailed {
         try {
+            releaseClaims(progress);
             steps.awaitDeletion(progress.claims());
             Optional<Pod> pod = member.pod();
             if (member.notes().filter(Notes::parked).isPresent()) {
@@ -292,6 +301,25 @@ public final class MemberMove {
             return node;
         } catch (CommandFailed e) {
             throw e.followedBy(List.of("Its old claims are deleted. " + AGAIN));
+        }
+    }
+
+    /**
+     * Evicts a pod that has a node and the old claims, since Kubernetes keeps the claims until it
+     * is gone.
+     */
+    private void releaseClaims(MoveProgress progress) throws CommandFailed {
+        // Read first: a pod that is there while an old claim still is cannot have the new claim.
+        Optional<Pod> bound =
+                member.pod().filter(pod -> pod.node().isPresent() && !pod.terminating());
+        for (var old : progress.claims().entrySet()) {
+            if (bound.isPresent()
+                    && member.claim(old.getKey())
+                            .filter(claim -> claim.uid().equals(old.getValue()))
+                            .isPresent()) {
+                steps.evict(bound.get().uid());
+                return;
+            }
         }
     }
 }

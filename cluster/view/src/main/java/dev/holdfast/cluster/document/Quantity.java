@@ -57,6 +57,11 @@ public final class Quantity {
         return field.isPresent() ? amount(field, String.valueOf(field.value())) : 0;
     }
 
+    /** Returns a number that is not negative in thousandths, as far as they fit. */
+    public static long ofUnits(long units) {
+        return Math.min(units, Long.MAX_VALUE / 1000) * 1000;
+    }
+
     private static long amount(Field field, String text) {
         try {
             return Quantity.thousandths(text);

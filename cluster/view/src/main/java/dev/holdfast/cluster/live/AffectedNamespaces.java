@@ -38,7 +38,7 @@ final class AffectedNamespaces {
             case Change.FactsPut(String namespace, _) -> namespaces.add(namespace);
             case Change.AliasesPut _,
                     Change.ManagersPut _,
-                    Change.RoomPut _,
+                    Change.DiskSpacePut _,
                     Change.SchedulerPut _,
                     Change.ListedPut _ ->
                     quiet = true;

@@ -1,6 +1,8 @@
 package dev.holdfast.cluster.object;
 
 import dev.holdfast.reason.NodeClosure;
+import dev.holdfast.view.CopyNeeds;
+import dev.holdfast.view.DiskSpace;
 import dev.holdfast.view.StorageHabit;
 import dev.holdfast.view.StorageSystemState.Voter;
 import dev.holdfast.view.VolumeState.Copy;
@@ -40,7 +42,7 @@ public sealed interface StorageFact {
      * @param opaque no node has a whole copy
      * @param elsewhere its data is outside the cluster
      * @param pinned it attaches only beside its copy, which cannot move
-     * @param followingBytes its size if it gets a copy on the node of its pod; else 0
+     * @param needs what one more copy needs
      * @param unplaced if it has no copies, no disk has ever taken one
      * @param deleted the storage system is deleting it
      * @param share the node of its file server, if it has one
@@ -55,7 +57,7 @@ public sealed interface StorageFact {
             boolean opaque,
             boolean elsewhere,
             boolean pinned,
-            long followingBytes,
+            CopyNeeds needs,
             boolean unplaced,
             boolean deleted,
             Optional<String> share,
@@ -96,8 +98,8 @@ public sealed interface StorageFact {
     record Closed(String profile, String node, NodeClosure cause, int freePercent)
             implements StorageFact {}
 
-    /** The size of the largest new copy that a disk of a node can take. */
-    record RoomOf(String profile, String node, long bytes) implements StorageFact {}
+    /** The free space on the disks of a node. */
+    record RoomOf(String profile, String node, DiskSpace space) implements StorageFact {}
 
     /**
      * Disks of a node have another file system, and take no copy until they are added anew.

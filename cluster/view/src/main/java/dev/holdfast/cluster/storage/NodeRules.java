@@ -1,10 +1,12 @@
 package dev.holdfast.cluster.storage;
 
+import dev.holdfast.cluster.document.Quantity;
 import dev.holdfast.cluster.object.StorageFact;
 import dev.holdfast.kube.ApiResource;
 import dev.holdfast.policy.Schema;
 import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.reason.NodeClosure;
+import dev.holdfast.view.DiskSpace;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.StorageSystemState.Voter;
 import dev.holdfast.view.VolumeState.Copy;
@@ -255,6 +257,8 @@ public record NodeRules(
                 .max(Comparator.naturalOrder())
                 .map(bytes ->
                         new StorageFact.RoomOf(
-                                profile, NodeState.nameOfHost(node.text(object)), bytes));
+                                profile,
+                                NodeState.nameOfHost(node.text(object)),
+                                new DiskSpace.Largest(Quantity.ofUnits(bytes))));
     }
 }

@@ -1,10 +1,14 @@
 package dev.holdfast.cluster.storage;
 
+import dev.holdfast.cluster.document.Field;
+import dev.holdfast.cluster.document.Quantity;
 import dev.holdfast.cluster.object.CustomReader;
 import dev.holdfast.cluster.object.ListedCopy;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.StorageFact;
+import dev.holdfast.cluster.vendor.all.Vendors;
 import dev.holdfast.kube.ApiResource;
+import dev.holdfast.view.CopyNeeds;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.StorageHabit;
 import dev.holdfast.view.StorageSystemState.Voter;
@@ -99,7 +103,11 @@ public final class StorageReader implements CustomReader {
         disks.ifPresent(states -> facts.add(new StorageFact.DisksOf(profile, node, states)));
         nodes.closed(profile, object).ifPresent(facts::add);
         nodes.changedDisks(profile, object).ifPresent(facts::add);
-        nodes.room(profile, object).ifPresent(facts::add);
+        Vendors.named(profile)
+                .flatMap(vendor -> vendor.diskSpace(Field.root(object)))
+                .map(space -> new StorageFact.RoomOf(profile, node, space))
+                .or(() -> nodes.room(profile, object))
+                .ifPresent(facts::add);
         return facts;
     }
 
@@ -197,12 +205,26 @@ public final class StorageReader implements CustomReader {
                 opaque,
                 ProfileCondition.any(volume.elsewhere(), object),
                 ProfileCondition.any(volume.pinned(), object),
-                volume.followsPod().map(rule -> rule.bytesOf(object)).orElse(0L),
+                needs(profile.name(), volume, object),
                 volume.unplaced().filter(rule -> rule.holdsFor(object)).isPresent(),
                 ProfileCondition.any(volume.deleted(), object),
                 volume.share().flatMap(share -> share.nodeOf(object)),
                 volume.attachedTo().map(path -> path.text(object)).orElse(""),
                 Map.copyOf(habits));
+    }
+
+    /** A vendor's code knows more than the size that a profile can name. */
+    private static CopyNeeds needs(String profile, StorageProfile.Volume volume, Map<?, ?> object) {
+        long following = volume.followsPod().map(rule -> rule.bytesOf(object)).orElse(0L);
+        // The copy of a shared volume follows its file server.
+        boolean follows =
+                following > 0 && volume.share().flatMap(share -> share.nodeOf(object)).isEmpty();
+        return Vendors.named(profile)
+                .flatMap(vendor -> vendor.copyNeeds(Field.root(object), follows))
+                .orElse(
+                        follows
+                                ? CopyNeeds.following(profile, Quantity.ofUnits(following))
+                                : CopyNeeds.UNKNOWN);
     }
 
     private static OptionalInt wanted(StorageProfile.Volume volume, Map<?, ?> object) {

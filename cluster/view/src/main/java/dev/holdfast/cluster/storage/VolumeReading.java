@@ -7,6 +7,7 @@ import dev.holdfast.cluster.storage.CopyIndex.Trust;
 import dev.holdfast.cluster.vendor.all.Vendors;
 import dev.holdfast.kube.ApiResource;
 import dev.holdfast.policy.Amount;
+import dev.holdfast.view.CopyNeeds;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copies;
 import dev.holdfast.view.VolumeState.Copy;
@@ -198,7 +199,7 @@ record VolumeReading(
                         writer,
                         unused && trust instanceof Trust.Fresh,
                         said.stream().anyMatch(VolumeOf::pinned),
-                        said.stream().mapToLong(VolumeOf::followingBytes).max().orElse(0),
+                        needs(),
                         // The file server's node. LINSTOR serves NFS from where the volume is in
                         // use.
                         said.stream()
@@ -241,8 +242,12 @@ record VolumeReading(
     }
 
     /** Returns that a volume has no copies yet, and gets them with its first attachment. */
-    private static Copies neverHeldData(String cause) {
-        return new Copies.Unknown(cause, true, true);
+    private Copies neverHeldData(String cause) {
+        return new Copies.Unknown(cause, true, true, needs());
+    }
+
+    private CopyNeeds needs() {
+        return said.stream().findFirst().map(VolumeOf::needs).orElse(CopyNeeds.UNKNOWN);
     }
 
     private static String missing(ApiResource resource, String what) {

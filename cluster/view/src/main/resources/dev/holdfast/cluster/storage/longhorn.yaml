@@ -84,9 +84,7 @@ nodes:
       booked: [{path: "conditions[type=Schedulable].reason", in: [DiskPressure]}]
       free: storageAvailable
       size: storageMaximum
-      # A new replica must fit beside those that are scheduled (IsSchedulableToDisk). Over-provisioning only adds room.
-      promised: storageScheduled
-      reserved: storageReserved
+      # Whether a disk has room for one more replica takes more than a profile can say: see LonghornClass.
 # One on each node, without a DaemonSet. It runs the replicas there, and the engines of the volumes that are attached there.
 pods:
   namespace: longhorn-system

@@ -96,7 +96,7 @@ class SourceTrustKT {
             await(() -> listed(live, namespace, "longhorn (stale)"), "stale copies");
             await(
                     () ->
-                            copies(live, namespace) instanceof Copies.Unknown(String cause, _, _)
+                            copies(live, namespace) instanceof Copies.Unknown(String cause, _, _, _)
                                     && cause.startsWith(
                                             "longhorn: replicas.longhorn.io could not be watched: answered 403: ")
                                     && cause.contains("is forbidden")
@@ -196,7 +196,7 @@ class SourceTrustKT {
                     () ->
                             live.view().volume(name) != null
                                     && requireNonNull(live.view().volume(name)).copies()
-                                            instanceof Copies.Unknown(String cause, _, _)
+                                            instanceof Copies.Unknown(String cause, _, _, _)
                                     && cause.startsWith(
                                             "acme: it is not known whether the API server serves"
                                                     + " disks.acme.example: answered 503"),
@@ -243,7 +243,7 @@ class SourceTrustKT {
             await(
                     () ->
                             requireNonNull(live.view().volume(name)).copies()
-                                            instanceof Copies.Unknown(String cause, _, _)
+                                            instanceof Copies.Unknown(String cause, _, _, _)
                                     && cause.contains("conversion webhook for acme.example/v1"),
                     "an unknown copy with the cause");
             assertThat(live.tooOld()).isEmpty();

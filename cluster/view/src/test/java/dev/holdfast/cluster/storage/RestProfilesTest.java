@@ -12,6 +12,7 @@ import dev.holdfast.cluster.object.PersistentVolume;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.CopyNeeds;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.VolumeRetention;
@@ -148,7 +149,13 @@ final class RestProfilesTest {
 
     private static VolumeState.Traits traits(String source) {
         return new VolumeState.Traits(
-                !source.equals("mayastor"), "", false, false, 0, Optional.empty(), Map.of());
+                !source.equals("mayastor"),
+                "",
+                false,
+                false,
+                CopyNeeds.UNKNOWN,
+                Optional.empty(),
+                Map.of());
     }
 
     private static Copies copies(String profile, String driver, String handle) throws IOException {

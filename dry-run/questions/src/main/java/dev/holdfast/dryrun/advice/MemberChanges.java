@@ -8,10 +8,10 @@ import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.eviction.members.Rebuild;
 import dev.holdfast.eviction.scaledown.LeftClaims;
-import dev.holdfast.eviction.volume.VolumeRepair;
 import dev.holdfast.policy.DomainValue;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.FollowingCopy;
 import dev.holdfast.replica.RoleHealth;
 import dev.holdfast.status.StartTrouble;
 import dev.holdfast.status.Survival.GoalReport;
@@ -134,7 +134,12 @@ final class MemberChanges {
                         && !data.isDeclared()
                         && volume.copies() instanceof VolumeState.Copies.Listed listed) {
                     for (VolumeState.Copy copy : listed.copies()) {
-                        boolean catchesUp = copy.hasData() && listed.living(trial.view()) > 0;
+                        // An only copy has missed no write.
+                        boolean catchesUp =
+                                copy.hasData()
+                                        && (listed.living(trial.view()) > 0
+                                                || (listed.withData().count() == 1
+                                                        && listed.wanted() == 1));
                         synced.computeIfAbsent(copy.node(), _ -> new ArrayList<>())
                                 .add(
                                         new Change.VolumePut(
@@ -300,12 +305,23 @@ final class MemberChanges {
                 .map(to -> {
                     AdviceStep move = step(trial, Action.Move, pod, to);
                     return run(
-                            pod.node().isEmpty()
-                                    ? withScaleDownCaution(trial, move, pod)
-                                    : MoveAdvice.of(move, trial, pod, places),
-                            pod,
-                            to);
+                                    pod.node().isEmpty()
+                                            ? withScaleDownCaution(trial, move, pod)
+                                            : MoveAdvice.of(move, trial, pod, places),
+                                    pod,
+                                    to)
+                            .and(followingCopies(trial.view(), pod, to));
                 });
+    }
+
+    /** Returns what the storage system does by itself once a member runs on a node. */
+    private static Option followingCopies(ClusterView view, PodState pod, NodeState to) {
+        return new Option(
+                List.of(),
+                FollowingCopy.among(view, DataVolume.allOf(view, pod)).stream()
+                        .flatMap(copy -> copy.after(to).stream())
+                        .<Change>map(Change.VolumePut::new)
+                        .toList());
     }
 
     private static <T> Stream<T> lazily(Supplier<Stream<T>> stream) {
@@ -408,12 +424,16 @@ final class MemberChanges {
     }
 
     /**
-     * Whether a member is down because all copies of a volume have failed. Its node may be fine.
+     * Whether a member is down because all copies of a volume have failed, or are gone with their
+     * nodes. Its own node may be fine.
      */
     private boolean hasFaulted(AdviceTrial trial, PodState pod) {
-        return lacksCopies(trial, pod)
-                && !trial.isPrimary(pod)
-                && VolumeRepair.hasFaulted(trial.view(), pod);
+        ClusterView view = trial.view();
+        return !trial.isPrimary(pod)
+                && (lacksCopies(trial, pod) || pod.isPending())
+                && DataVolume.allOf(view, pod).stream().anyMatch(data -> data.hasNoCopyLeft(view))
+                // To bring a node back costs no data.
+                && nodesOfCopies(trial, List.of(pod)).findAny().isEmpty();
     }
 
     private boolean lacksCopies(AdviceTrial trial, PodState pod) {

@@ -4,13 +4,13 @@ import dev.holdfast.dryrun.advice.AdviceStep.Action;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.Eviction;
-import dev.holdfast.eviction.volume.ClosedNodes;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.move.Moves;
 import dev.holdfast.move.check.MoveCheck;
 import dev.holdfast.move.check.MoveDecision;
 import dev.holdfast.reason.HoldfastCommand;
 import dev.holdfast.reason.Remedy;
+import dev.holdfast.replica.CopyPlaces;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
@@ -135,7 +135,9 @@ final class MoveAdvice {
                                         volume.copies() instanceof VolumeState.Copies.Listed listed
                                                 && listed.wanted() == 1)
                                 .flatMap(volume ->
-                                        ClosedNodes.beforeCopy(view, volume, node).stream())
+                                        CopyPlaces.of(view, volume)
+                                                .toOpen(List.of(node.name()))
+                                                .stream())
                                 .findFirst());
     }
 

@@ -1,18 +1,18 @@
 package dev.holdfast.dryrun.advice;
 
 import dev.holdfast.dryrun.advice.AdviceTrial.Option;
-import dev.holdfast.eviction.volume.ClosedNodes;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.DomainValue;
 import dev.holdfast.policy.Role;
 import dev.holdfast.reason.Remedy;
+import dev.holdfast.replica.CopyPlaces;
+import dev.holdfast.replica.CopyVerdict;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.StorageSystemState;
 import dev.holdfast.view.Topology;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copies.Listed;
@@ -181,7 +181,7 @@ final class NewCopies {
             if (volume == null
                     || !(volume.copies() instanceof Listed listed)
                     || !volume.affinity().matches(node)
-                    || !takesCopy(view, node, volume)) {
+                    || !takesCopy(CopyPlaces.of(view, volume), node)) {
                 return Optional.empty();
             }
             if (listed.serving().noneMatch(node.name()::equals)) {
@@ -196,16 +196,13 @@ final class NewCopies {
         return copies.stream().reduce(Option::and);
     }
 
-    /** A closed node counts only if {@link ClosedNodes} can say how to open it. */
-    private static boolean takesCopy(ClusterView view, NodeState node, VolumeState volume) {
-        @Nullable StorageSystemState system = view.storageSystemOf(volume);
-        return node.ready()
-                && node.schedulable()
-                && !node.lacksStorageOf(volume)
-                && node.mayHaveCopyOf(volume)
-                && (system == null
-                        || system.hosts().isPresent()
-                        || !system.closed().contains(node.name()));
+    /** A closed node counts, too: the step then says how to open it first. */
+    private static boolean takesCopy(CopyPlaces places, NodeState node) {
+        CopyVerdict verdict = places.on(node);
+        return node.schedulable()
+                && (!verdict.isNo()
+                        || verdict == CopyVerdict.CLOSED
+                        || verdict == CopyVerdict.NOT_SERVED);
     }
 
     /** Adds to a copy's step the setting that keeps single copies apart, where that applies. */
@@ -247,6 +244,7 @@ final class NewCopies {
             Listed listed,
             Predicate<String> lost) {
         ClusterView view = trial.view();
+        CopyPlaces places = CopyPlaces.of(view, volume);
         Set<Integer> withCopies =
                 trial.membersOfFailingGroup(goal).stream()
                         .flatMap(member -> DataVolume.allOf(view, member).stream())
@@ -260,15 +258,13 @@ final class NewCopies {
                         .toList();
         return IntStream.of(view.matching(volume.affinity()))
                 .mapToObj(id -> Objects.requireNonNull(view.node(id)))
-                .filter(node -> takesCopy(view, node, volume))
+                .filter(node -> takesCopy(places, node))
                 .filter(node ->
                         !lost.test(node.name()) && listed.serving().noneMatch(node.name()::equals))
                 .min(
                         Comparator.comparingInt((NodeState node) ->
                                         Collections.frequency(zones, zone(node)))
-                                .thenComparing(node ->
-                                        ClosedNodes.toOpen(view, volume, List.of(node.name()))
-                                                .isPresent())
+                                .thenComparing(node -> places.on(node).isNo())
                                 .thenComparing(
                                         node -> listed.withData().noneMatch(node.name()::equals))
                                 // The loss of a node with another member's copy would hit both.
@@ -285,7 +281,9 @@ final class NewCopies {
     private static Option option(
             ClusterView view, DataVolume data, VolumeState after, NodeState node) {
         String note = zone(node).isEmpty() ? "" : "zone " + zone(node);
-        Optional<Remedy> first = ClosedNodes.toOpen(view, after, List.of(node.name()));
+        Optional<Remedy> first =
+                CopyPlaces.of(view, Objects.requireNonNull(data.volume()))
+                        .toOpen(List.of(node.name()));
         if (data.copies() instanceof Listed listed
                 && listed.has(node.name(), VolumeState.Copy.State.Rebuilding)) {
             note = "it is being rebuilt, so wait for it";

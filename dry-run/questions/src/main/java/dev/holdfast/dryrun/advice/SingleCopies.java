@@ -1,6 +1,7 @@
 package dev.holdfast.dryrun.advice;
 
 import dev.holdfast.presets.vendor.all.StorageOperators;
+import dev.holdfast.replica.CopyPlaces;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -53,6 +54,9 @@ final class SingleCopies {
     }
 
     private static boolean hasDisk(ClusterView view, PodState pod, VolumeState volume) {
-        return pod.node().map(view::node).filter(node -> node.mayHaveCopyOf(volume)).isPresent();
+        return pod.node()
+                .map(view::node)
+                .filter(node -> !CopyPlaces.of(view, volume).on(node).isNo())
+                .isPresent();
     }
 }

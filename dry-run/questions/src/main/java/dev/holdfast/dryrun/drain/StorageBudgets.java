@@ -2,6 +2,7 @@ package dev.holdfast.dryrun.drain;
 
 import dev.holdfast.dryrun.drain.OperatorBudgets.Outlook;
 import dev.holdfast.eviction.volume.VolumeRepair;
+import dev.holdfast.move.FollowedEvictions;
 import dev.holdfast.reason.BudgetRemedy;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.StorageRemedy;
@@ -20,6 +21,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,12 +41,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StorageBudgets {
     private final ClusterView view;
+    private final FollowedEvictions followed;
 
     /** The volumes that have a copy on each node, or are attached to it. Computed on first use. */
     private @Nullable Map<String, List<VolumeRepair>> volumesByNode;
 
     StorageBudgets(ClusterView view) {
         this.view = view;
+        this.followed = new FollowedEvictions(view);
     }
 
     /**
@@ -96,8 +101,41 @@ public final class StorageBudgets {
      */
     public Stream<List<String>> schedulableCopies(String system, String node) {
         return withDataOn(system, node)
-                .filter(repair -> !mayLoseLastCopy(repair, node::equals))
+                .filter(repair ->
+                        !mayLoseLastCopy(repair, node::equals)
+                                && followedTo(repair, node::equals).isEmpty())
                 .map(this::schedulableCopies);
+    }
+
+    /**
+     * Returns by volume name the node to which each last copy on a node follows its member. The
+     * storage system's pod must stay until those copies are current.
+     *
+     * @param isDrained tests the nodes of the whole drain
+     */
+    public SortedMap<String, String> following(String node, Predicate<String> isDrained) {
+        SortedMap<String, String> targets = new TreeMap<>();
+        withCurrentCopyOn(node)
+                .forEach(volume ->
+                        followedTo(volume, isDrained)
+                                .ifPresent(to -> targets.put(volume.volume().name(), to)));
+        return targets;
+    }
+
+    /** Returns the pods of a storage system that serve the copies on a node. */
+    public Stream<PodState> servingPods(String node) {
+        return view.podsOn(node).stream()
+                .filter(pod ->
+                        view.storageSystems().stream()
+                                .flatMap(system -> system.hosts().stream())
+                                .anyMatch(hosts -> hosts.has(pod)));
+    }
+
+    private Optional<String> followedTo(VolumeRepair volume, Predicate<String> isDrained) {
+        return volume.volume().needs().follows()
+                        && schedulableCopies(volume).stream().allMatch(isDrained)
+                ? followed.target(volume.volume(), isDrained)
+                : Optional.empty();
     }
 
     private List<String> schedulableCopies(VolumeRepair volume) {
@@ -261,6 +299,7 @@ public final class StorageBudgets {
             VolumeRepair volume, String node, Predicate<String> isDrained) {
         if (!schedulableCopies(volume).stream().allMatch(isDrained)
                 || mayLoseLastCopy(volume, isDrained)
+                || followedTo(volume, isDrained).isPresent()
                 || (volume.does(StorageHabit.MOVES_LAST)
                         && volume.ofTrustedWipedCopies().isEmpty()
                         && volume.listed().living(view) > 0
@@ -290,6 +329,13 @@ public final class StorageBudgets {
     private Remedy anotherCopy(VolumeRepair volume) {
         if (view.nodeCount() == 1) {
             return new Remedy.OnlyNode();
+        }
+        if (volume.volume().needs().follows()
+                && view.usersOf(volume.volume().name()).stream()
+                        .anyMatch(pod -> !view.policiesOf(pod).isEmpty())) {
+            return new Remedy.InWords(
+                    "add a node that can take the member and the copy of volume %s without making a goal worse, usually in the same zone; the copy then follows its pod"
+                            .formatted(volume.claim()));
         }
         return volume.listed().traits().pinned()
                 ? new Remedy.MoveVolume(volume.subject())

@@ -1,9 +1,9 @@
 package dev.holdfast.dryrun.locality;
 
-import dev.holdfast.eviction.volume.ClosedNodes;
 import dev.holdfast.eviction.volume.VolumeRepair;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.ShellCommand;
+import dev.holdfast.replica.CopyPlaces;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.status.DataDistance;
 import dev.holdfast.view.Change;
@@ -198,7 +198,8 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
         for (DataVolume data : volumes) {
             @Nullable VolumeState volume = data.volume();
             if (node != null && volume != null) {
-                ClosedNodes.beforeCopy(view, volume, node)
+                CopyPlaces.of(view, volume)
+                        .toOpen(List.of(node.name()))
                         .ifPresent(step -> steps.put(data.mount().claim(), step.action()));
             }
         }

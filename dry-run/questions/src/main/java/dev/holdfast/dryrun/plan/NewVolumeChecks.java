@@ -40,11 +40,11 @@ final class NewVolumeChecks {
             StorageClassState storageClass,
             long size,
             StorageRoom.Demand demand) {
-        StorageRoom room = new StorageRoom(view, storageClass);
+        StorageRoom room = new StorageRoom(view, storageClass, size);
         this.view = view;
         this.storageClass = storageClass;
         this.size = size;
-        this.hosts = room.hosts(size, demand);
+        this.hosts = room.hosts(demand);
         this.rules = storageClass.layout().rules(view);
         this.copies = hosts.mostCopies();
     }

@@ -1,12 +1,12 @@
 package dev.holdfast.dryrun.plan;
 
+import dev.holdfast.replica.CopyPlaces;
+import dev.holdfast.replica.CopyVerdict;
 import dev.holdfast.view.ClassRules;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.CsiMigration;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.StorageClassState;
-import dev.holdfast.view.StorageSystemState;
 import dev.holdfast.view.VolumeLayout;
 import dev.holdfast.view.VolumeLayout.Trait;
 import java.util.List;
@@ -17,15 +17,16 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Finds the nodes on which a storage system has room for the copies of a new volume of one
- * StorageClass. The {@link ClassRules} know the free space of some systems. For the others, each
- * node that runs the driver is assumed to have room.
+ * Tells which of the {@link CopyPlaces} of a new volume keep their room, however the plan's other
+ * new volumes are placed.
  */
 final class StorageRoom {
     private final ClusterView view;
     private final StorageClassState storageClass;
     private final ClassRules rules;
     private final VolumeLayout layout;
+    private final long size;
+    private final CopyPlaces places;
 
     /**
      * The total size of a plan's new volumes on one storage system.
@@ -34,19 +35,18 @@ final class StorageRoom {
      */
     record Demand(long bytes, boolean alike) {}
 
-    StorageRoom(ClusterView view, StorageClassState storageClass) {
+    StorageRoom(ClusterView view, StorageClassState storageClass, long size) {
+        this.size = size;
+        this.places = CopyPlaces.of(view, storageClass, size);
         this.view = view;
         this.storageClass = storageClass;
         this.rules = storageClass.layout().rules(view);
         this.layout = rules.layout();
     }
 
-    /** Returns the hosts for a volume of one size. */
-    CopyHosts hosts(long size, Demand demand) {
+    CopyHosts hosts(Demand demand) {
         List<NodeState> possible =
-                servingNodes().stream()
-                        .filter(node -> takes(node, size, size).orElse(true))
-                        .toList();
+                view.nodes().stream().filter(allowedByTopology()).filter(this::takesCopy).toList();
         boolean untagged = !layout.has(Trait.TAGGED);
         Map<List<String>, List<NodeState>> zones =
                 possible.stream()
@@ -60,14 +60,13 @@ final class StorageRoom {
                         .filter(zone ->
                                 keepsRoom(
                                         zones.getOrDefault(zone, List.of()),
-                                        size,
                                         demand.bytes() - size,
                                         perZone))
                         .collect(Collectors.toSet());
         List<NodeState> certain =
                 possible.stream()
                         .filter(node ->
-                                takes(node, size, demand.bytes()).orElse(untagged)
+                                takes(node, demand.bytes()).orElse(untagged)
                                         || (!layout.has(Trait.ONLY_BESIDE_COPY)
                                                 && roomy.contains(
                                                         CopyHosts.values(
@@ -75,39 +74,14 @@ final class StorageRoom {
                         .toList();
         boolean oneIsEnough =
                 rules.startsDegraded()
-                        || (layout.has(Trait.SHARES_NODES)
-                                && slots(possible, size) >= layout.copies());
+                        || (layout.has(Trait.SHARES_NODES) && slots(possible) >= layout.copies());
         return new CopyHosts(layout, oneIsEnough ? 1 : layout.copies(), possible, certain);
     }
 
-    /**
-     * Returns the nodes on which the storage system runs and takes new copies, whatever room they
-     * have.
-     */
-    private List<NodeState> servingNodes() {
-        Optional<StorageSystemState> system =
-                view.storageSystems().stream()
-                        .filter(each -> each.name().equals(layout.system()))
-                        .findFirst();
-        Set<NodeState> serving =
-                system.flatMap(StorageSystemState::hosts).stream()
-                        .flatMap(each -> each.targets(view))
-                        .collect(Collectors.toSet());
-        String driver = CsiMigration.driverOf(storageClass.provisioner());
-        Predicate<NodeState> isAllowed = allowedByTopology();
-        Predicate<NodeState> isOpen = rules.openNodes();
-        return view.nodes().stream()
-                .filter(node ->
-                        node.ready()
-                                && isOpen.test(node)
-                                && isAllowed.test(node)
-                                && (!rules.needsDriver()
-                                        || !node.missing().names().contains(driver))
-                                && !node.storageDown().contains(driver)
-                                && (serving.isEmpty() || serving.contains(node))
-                                && system.filter(each -> each.closed().contains(node.name()))
-                                        .isEmpty())
-                .toList();
+    /** A node whose disks were not read is assumed to have room. One that seems full is not. */
+    private boolean takesCopy(NodeState node) {
+        CopyVerdict verdict = places.on(node);
+        return !verdict.isNo() && verdict != CopyVerdict.SEEMS_FULL;
     }
 
     /**
@@ -132,16 +106,15 @@ final class StorageRoom {
     }
 
     /** Whether a node has a disk with so many bytes left; empty if its disks were not read. */
-    private Optional<Boolean> takes(NodeState node, long size, long bytes) {
-        return rules.roomOn(node, size)
-                .map(disks -> disks.stream().anyMatch(room -> room >= bytes));
+    private Optional<Boolean> takes(NodeState node, long bytes) {
+        return places.roomOn(node).map(disks -> disks.stream().anyMatch(room -> room >= bytes));
     }
 
-    private long slots(List<NodeState> nodes, long size) {
+    private long slots(List<NodeState> nodes) {
         long perDisk = layout.has(Trait.OWN_DISKS) ? 1 : Long.MAX_VALUE;
         return nodes.stream()
                 .flatMap(node ->
-                        rules.roomOn(node, size).orElse(List.of(size * layout.copies())).stream())
+                        places.roomOn(node).orElse(List.of(size * layout.copies())).stream())
                 .mapToLong(room -> Math.min(perDisk, Math.max(0, room) / Math.max(1, size)))
                 .sum();
     }
@@ -153,12 +126,12 @@ final class StorageRoom {
      * @param others the bytes of the other volumes
      * @param perZone how many copies of one volume a zone may get
      */
-    private boolean keepsRoom(List<NodeState> zone, long size, long others, int perZone) {
+    private boolean keepsRoom(List<NodeState> zone, long others, int perZone) {
         int copies = Math.min(perZone, zone.size());
         double spare =
                 zone.stream()
                         .mapToDouble(node ->
-                                rules.roomOn(node, size).orElse(List.of()).stream()
+                                places.roomOn(node).orElse(List.of()).stream()
                                         .mapToDouble(room -> Math.max(0, room - size))
                                         .sum())
                         .sorted()

@@ -209,6 +209,10 @@ public final class SurviveText {
             lines.gap().add("", HeldMembers.WARNING).gap();
             held.commands().forEach(lines::command);
             lines.gap().add("", held.effect());
+        } else if (held.haveOnlyData()) {
+            lines.add(
+                    "",
+                    "Bring the node back if you can. If its machine is gone for good, delete its Node, and ask again how to replace its members.");
         }
     }
 

@@ -3,6 +3,7 @@ package dev.holdfast.dryrun.waves;
 import dev.holdfast.dryrun.drain.BudgetHold;
 import dev.holdfast.dryrun.drain.BudgetHolds;
 import dev.holdfast.dryrun.drain.OperatorBudgets;
+import dev.holdfast.dryrun.drain.StorageBudgets;
 import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.eviction.DisruptionBudget.Count;
 import dev.holdfast.eviction.DisruptionBudgets;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -103,6 +105,7 @@ final class WaveBudgets {
         }
         if (rule.needs().contains(BudgetCondition.OtherCopies)) {
             String node = pod.node().orElseThrow();
+            addFollowingCopies(pod, budget);
             // Volumes on the same nodes limit a wave alike.
             holds.operators()
                     .storage()
@@ -121,6 +124,38 @@ final class WaveBudgets {
                                                     "is lifted only while one of "
                                                             + Wording.names(nodes)
                                                             + " keeps its copy of a volume"))));
+        }
+    }
+
+    /**
+     * Nodes whose copies follow their members take turns, because they may all count on the same
+     * node. That node stays out of the wave.
+     */
+    private void addFollowingCopies(PodState storagePod, String budget) {
+        String node = storagePod.node().orElseThrow();
+        StorageBudgets storage = holds.operators().storage();
+        Set<String> targets = new TreeSet<>(storage.following(node, node::equals).values());
+        if (!targets.isEmpty()) {
+            add(
+                    storagePod,
+                    new Share(
+                            "following copies",
+                            budget,
+                            1,
+                            1,
+                            Optional.of(
+                                    "is lifted once copies have followed their pods, for one node at a time")));
+        }
+        for (String target : targets) {
+            Share share =
+                    new Share(
+                            "copies from %s to %s".formatted(node, target),
+                            budget,
+                            1,
+                            1,
+                            Optional.of("is lifted once a copy has followed its pod to " + target));
+            add(storagePod, share);
+            storage.servingPods(target).limit(1).forEach(pod -> add(pod, share));
         }
     }
 

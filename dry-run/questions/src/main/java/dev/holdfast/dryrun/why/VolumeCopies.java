@@ -54,7 +54,7 @@ public record VolumeCopies(String name, Copies copies, NamedPlaces places) {
                 + switch (copies) {
                     case Copies.FromAffinity() -> byAffinity();
                     case Copies.Elsewhere(String keptBy) -> "kept by " + keptBy + ".";
-                    case Copies.Unknown(String cause, _, _) -> "unknown: " + cause + ".";
+                    case Copies.Unknown(String cause, _, _, _) -> "unknown: " + cause + ".";
                     case Copies.Listed listed ->
                             places(listed)
                                     + ". Source: "

@@ -104,7 +104,7 @@ public record WhyJson(
             return switch (volume.copies()) {
                 case Copies.FromAffinity() -> new Unlisted(volume.name(), "node affinity");
                 case Copies.Elsewhere(String keptBy) -> new Unlisted(volume.name(), keptBy);
-                case Copies.Unknown(String cause, _, _) -> new Unknown(volume.name(), cause);
+                case Copies.Unknown(String cause, _, _, _) -> new Unknown(volume.name(), cause);
                 case Copies.Listed listed ->
                         new Listed(
                                 volume.name(),

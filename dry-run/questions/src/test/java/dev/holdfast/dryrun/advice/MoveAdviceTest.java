@@ -1,17 +1,23 @@
 package dev.holdfast.dryrun.advice;
 
+import static dev.holdfast.testkit.Answers.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dryrun.Examples;
 import dev.holdfast.reason.NodeClosure;
+import dev.holdfast.reason.Remedy;
+import dev.holdfast.replica.DisksToAdd;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.StorageSystemState;
 import dev.holdfast.view.StorageSystemState.Hosts;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -101,6 +107,24 @@ final class MoveAdviceTest {
 
         assertThat(adviceWithClosed("c2", Optional.of(hosts)).caution().orElseThrow())
                 .contains("remove disk d of c2", "may also choose c2, c3");
+    }
+
+    @Test
+    void aWipeThatTheStorageSystemHasNotNoticedIsNamedToo() {
+        cluster.put(
+                new Change.ListedPut(
+                        List.of(new ListedFact.WipedDisks("c1", NOW.getEpochSecond()))));
+
+        adviceWithClosed("a1", Optional.of(hosts(Map.of(), "none")));
+        Function<Instant, Optional<String>> first =
+                time ->
+                        DisksToAdd.forNewVolumes(
+                                        cluster.view().at(time), cluster.pod("db-0"), List.of("c1"))
+                                .map(Remedy::action);
+
+        assertThat(first.apply(NOW.plusSeconds(35)).orElseThrow())
+                .contains("remove the wiped disks of c1 in storage and add them anew");
+        assertThat(first.apply(NOW.plusSeconds(7200))).isEmpty();
     }
 
     private static Hosts hosts(Map<String, NodeClosure> closed, String wiped) {

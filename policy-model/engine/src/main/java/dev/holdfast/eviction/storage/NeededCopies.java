@@ -87,7 +87,7 @@ final class NeededCopies {
                     || DataVolume.isEmpty(view, volume)) {
                 continue;
             }
-            if (volume.copies() instanceof VolumeState.Copies.Unknown(String cause, _, _)) {
+            if (volume.copies() instanceof VolumeState.Copies.Unknown(String cause, _, _, _)) {
                 unread.putIfAbsent(
                         pod.key() + " " + volume.driver(), new Unread(policy, pod, volume, cause));
             } else if (volume.copies() instanceof Listed listed) {

@@ -6,7 +6,9 @@ import dev.holdfast.reason.NodeClosure;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.StorageRemedy;
 import dev.holdfast.reason.StorageRemedy.NoRebuild;
+import dev.holdfast.replica.CopyPlaces;
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.DisksToAdd;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
@@ -32,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A drain waits for such rebuilds before it takes the next node, so it must know when that wait
  * would never end. For example, Longhorn rebuilds no replica of a detached volume unless a setting
- * is on, and none at all if no other node has a schedulable disk. Disks that accept copies are
- * assumed to have room.
+ * is on, and none at all if no other node has a schedulable disk. A node counts unless {@link
+ * CopyPlaces} says no.
  *
  * @param listed the volume's copies as its storage system lists them
  */
@@ -104,10 +106,12 @@ public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) 
     /** Returns the nodes that would accept one more copy now, in no order. */
     public Stream<String> targets() {
         boolean shares = does(StorageHabit.SHARES_NODES);
+        CopyPlaces places = CopyPlaces.of(view, volume);
         return listed.traits().pinned() || does(StorageHabit.REBUILDS_NOTHING)
                 ? Stream.empty()
-                : hosts().targets(view)
-                        .filter(node -> !node.lacksStorageOf(volume))
+                : hosts().servedNodes(view).stream()
+                        .flatMap(name -> Stream.ofNullable(view.node(name)))
+                        .filter(node -> node.schedulable() && !places.on(node).isNo())
                         .map(NodeState::name)
                         .filter(node -> shares || listed.serving().noneMatch(node::equals));
     }
@@ -243,7 +247,7 @@ public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) 
 
     /** Finds the wiped disks for which a missing copy waits. */
     private Optional<NoRebuild> ofChangedDisks() {
-        return ClosedNodes.wipedDisks(listed.system(), hosts(), _ -> true)
+        return DisksToAdd.noticed(listed.system(), hosts(), _ -> true)
                 .filter(_ ->
                         !isRebuilding()
                                 && !hasTargets(listed.wanted() - listed.living(view), _ -> false));

@@ -136,7 +136,7 @@ public final class MoveCheck {
                     "node %s of %s is not Ready, so its pod may not end"
                             .formatted(node.name(), pod.name()),
                     ToDo.of(
-                            "bring the node back, or switch it off and fence it; this command shows how",
+                            "bring the node back; if it is gone, this command says whether to fence or to delete it",
                             ShellCommand.of("holdfast", "survive", "-n", pod.namespace())));
         }
         if (pod.terminating()) {
@@ -341,7 +341,8 @@ public final class MoveCheck {
             cautions.add("Check first that the database lets it come back in another rack.");
         }
         if (aim == Aim.ANY_PLACE
-                && (!next.isWellPlaced() || claims.againstSteering().isPresent())) {
+                && (!next.isWellPlaced()
+                        || (claims.againstSteering().isPresent() && !claims.followThePod()))) {
             cautions.add("Holdfast does not choose the place of its new volumes.");
         }
         Way way = parks ? Way.PARK_AND_EMPTY : Way.EVICT_AND_EMPTY;

@@ -2,11 +2,12 @@ package dev.holdfast.move.check;
 
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
-import dev.holdfast.eviction.volume.ClosedNodes;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.StorageRemedy.NoRebuild;
 import dev.holdfast.reason.ToDo;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.DisksToAdd;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -47,7 +48,20 @@ public sealed interface MoveDecision {
 
         /** Returns what to do first, if the member's new volumes would miss a wiped disk. */
         public Optional<NoRebuild> beforeNewClaims(ClusterView view) {
-            return claims.isEmpty() ? Optional.empty() : ClosedNodes.wipedDisks(view, pod, to);
+            return claims.isEmpty() ? Optional.empty() : DisksToAdd.forNewVolumes(view, pod, to);
+        }
+
+        /**
+         * Whether one of the {@link #claims} has no copy left, so that the pod can start on no
+         * node.
+         */
+        public boolean hasLostAVolume(ClusterView view) {
+            return DataVolume.allOf(view, pod).stream()
+                    .anyMatch(data ->
+                            data.hasNoCopyLeft(view)
+                                    && claims.stream()
+                                            .anyMatch(claim ->
+                                                    claim.name().equals(data.mount().claim())));
         }
 
         /** Nothing is to be done: the member is on its way. */
@@ -104,7 +118,7 @@ public sealed interface MoveDecision {
         EVICT,
         /** It is parked, its claims are deleted, and it is unparked. */
         PARK_AND_EMPTY,
-        /** No node takes it with its claims, so it stays pending until they are deleted. */
+        /** It cannot start with its claims, so it needs no parking until they are deleted. */
         EVICT_AND_EMPTY,
         /** It is parked, and keeps its claims. */
         PARK

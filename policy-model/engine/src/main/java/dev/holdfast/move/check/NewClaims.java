@@ -5,6 +5,7 @@ import dev.holdfast.move.check.MoveDecision.Refused;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.replica.DataPins;
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.FollowingCopy;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
@@ -79,6 +80,13 @@ record NewClaims(List<ClaimState> old, ClusterView view, PodState pod) {
     Optional<Refused> againstSteering() {
         // No binding mode helps where a storage system places the copies.
         return placedByStorage().or(this::placedFirst);
+    }
+
+    /** Whether each new volume gets a copy on the node of the pod. */
+    boolean followThePod() {
+        return DataVolume.allOf(view, pod).stream()
+                .filter(DataVolume::unbound)
+                .allMatch(data -> FollowingCopy.of(view, data).isPresent());
     }
 
     private Optional<Refused> placedFirst() {

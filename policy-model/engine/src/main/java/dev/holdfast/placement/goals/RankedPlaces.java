@@ -4,6 +4,8 @@ import dev.holdfast.placement.filter.FilteredNodes;
 import dev.holdfast.placement.member.MemberToPlace;
 import dev.holdfast.placement.nodes.NodeTrait;
 import dev.holdfast.reason.ReasonCode;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.FollowingCopy;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -41,7 +43,13 @@ public final class RankedPlaces {
 
     /** Returns all that the goals read of a node. */
     public static List<NodeTrait> reads(MemberToPlace member) {
-        return List.of(member.nodeClass(), member.contents());
+        List<NodeTrait> reads = new ArrayList<>(List.of(member.nodeClass(), member.contents()));
+        for (FollowingCopy copy :
+                FollowingCopy.among(member.view(), DataVolume.allOf(member.view(), member.pod()))) {
+            reads.add(new NodeTrait.IsAmong(copy.nodes().reached()));
+            reads.add(new NodeTrait.IsAmong(copy.nodes().refused()));
+        }
+        return reads;
     }
 
     /**

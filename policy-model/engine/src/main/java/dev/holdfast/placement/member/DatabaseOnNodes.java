@@ -7,6 +7,7 @@ import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.policy.Volume;
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.FollowingCopy;
 import dev.holdfast.replica.RoleContext;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.SchedulingConstraints;
@@ -53,8 +54,13 @@ final class DatabaseOnNodes {
                 boolean ownCopies =
                         data.stream()
                                 .anyMatch(each ->
-                                        !copiesThatMatter(role, other.pod(), each, allCopiesMatter)
-                                                .isEmpty());
+                                        FollowingCopy.of(role.view(), each).isPresent()
+                                                || !copiesThatMatter(
+                                                                role,
+                                                                other.pod(),
+                                                                each,
+                                                                allCopiesMatter)
+                                                        .isEmpty());
                 if (ownCopies || group.precedes(other.pod())) {
                     add(node, other.pod().name());
                 }

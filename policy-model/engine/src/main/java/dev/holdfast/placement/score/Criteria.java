@@ -6,6 +6,7 @@ import dev.holdfast.replica.VolumeInUse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.IntFunction;
 
 /**
@@ -22,8 +23,9 @@ public final class Criteria {
                     new DistanceFromSiblings(),
                     new StoppedRollout(),
                     new Copies(),
-                    new PendingSiblings(),
                     new RoomForCopy(),
+                    new CopiesNearby(),
+                    new PendingSiblings(),
                     new FirstOrdinals());
 
     private final ScoredPod pod;
@@ -32,7 +34,7 @@ public final class Criteria {
     private final Optional<VolumeInUse> inUse;
 
     private record Prepared<V extends Comparable<V>>(
-            Criterion<V> criterion, Criterion.Measure<V> measure, int lead) {
+            Criterion<V> criterion, Criterion.Measure<V> measure, OptionalInt lead) {
         static <V extends Comparable<V>> Prepared<V> of(Criterion<V> criterion, ScoredPod pod) {
             return new Prepared<>(criterion, criterion.measure(pod), criterion.lead(pod));
         }
@@ -71,7 +73,7 @@ public final class Criteria {
                 return NodeScore.ZERO;
             }
         }
-        return new NodeScore(NodeScore.Tier.RANKED, values, pod.weight());
+        return new NodeScore(NodeScore.Tier.RANKED, values);
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.holdfast.placement.score;
 import dev.holdfast.placement.nodes.NodeTrait;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.IntFunction;
 
 /**
@@ -47,17 +48,9 @@ interface Criterion<V extends Comparable<V>> {
 
     /**
      * Returns by how many of the extender's ten points a node leads that wins by this criterion.
-     * Not asked if it {@link #isAboutCopies}.
+     * Empty if the next criterion on which the nodes differ is to say that.
      */
-    default int lead(ScoredPod pod) {
-        return Points.USUAL_LEAD;
-    }
-
-    /**
-     * Whether {@code dataLocality.weight} says how far a node leads that wins only by such
-     * criteria.
-     */
-    default boolean isAboutCopies() {
-        return false;
+    default OptionalInt lead(ScoredPod pod) {
+        return OptionalInt.of(Points.USUAL_LEAD);
     }
 }

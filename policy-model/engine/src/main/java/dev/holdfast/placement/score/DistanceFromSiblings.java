@@ -9,6 +9,7 @@ import dev.holdfast.view.PodState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Predicate;
 
 /**
@@ -55,8 +56,9 @@ final class DistanceFromSiblings implements Criterion<DistanceFromSiblings.Near>
     }
 
     @Override
-    public int lead(ScoredPod pod) {
-        return pod.midRollout().isPresent() ? Points.ROLLOUT_LEAD : Points.USUAL_LEAD;
+    public OptionalInt lead(ScoredPod pod) {
+        return OptionalInt.of(
+                pod.midRollout().isPresent() ? Points.ROLLOUT_LEAD : Points.USUAL_LEAD);
     }
 
     @Override

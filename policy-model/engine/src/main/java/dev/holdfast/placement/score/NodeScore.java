@@ -11,18 +11,19 @@ import java.util.stream.IntStream;
  * How good a node is for a pod. A greater score is better.
  *
  * @param values what each criterion has found, in the order of {@link Criteria}
- * @param weight the {@code dataLocality.weight} of the pod
  */
-public record NodeScore(Tier tier, List<Value<?>> values, int weight)
-        implements Comparable<NodeScore> {
+public record NodeScore(Tier tier, List<Value<?>> values) implements Comparable<NodeScore> {
     private static final List<Value<?>> NOTHING =
             Criteria.IN_ORDER.stream().<Value<?>>map(Value::none).toList();
 
     /** The score of a node where the pod must not or cannot run. */
-    public static final NodeScore ZERO = new NodeScore(Tier.ZERO, NOTHING, 0);
+    public static final NodeScore ZERO = new NodeScore(Tier.ZERO, NOTHING);
 
     /** The score of the node where another pod uses a volume of the pod. */
-    static final NodeScore VOLUME_IN_USE = new NodeScore(Tier.VOLUME_IN_USE, NOTHING, 0);
+    static final NodeScore VOLUME_IN_USE = new NodeScore(Tier.VOLUME_IN_USE, NOTHING);
+
+    private static final Set<Preference> IMPLIED_BY_A_COPY =
+            Set.of(Preference.ROOM_FOR_COPY, Preference.DATA_IN_RACK, Preference.DATA_IN_ZONE);
 
     /** Decides before all criteria. */
     enum Tier {
@@ -32,9 +33,9 @@ public record NodeScore(Tier tier, List<Value<?>> values, int weight)
     }
 
     /** What one criterion has found on a node, and its {@link Criterion#lead}. */
-    record Value<V extends Comparable<V>>(Criterion<V> criterion, V found, int lead) {
+    record Value<V extends Comparable<V>>(Criterion<V> criterion, V found, OptionalInt lead) {
         static <V extends Comparable<V>> Value<V> none(Criterion<V> criterion) {
-            return new Value<>(criterion, criterion.none(), Points.USUAL_LEAD);
+            return new Value<>(criterion, criterion.none(), OptionalInt.empty());
         }
 
         boolean excludes() {
@@ -64,17 +65,13 @@ public record NodeScore(Tier tier, List<Value<?>> values, int weight)
         return order;
     }
 
-    /**
-     * Returns the lead of the first criterion that tells two scores apart and is not about copies.
-     * Empty if they differ only by copies.
-     */
-    OptionalInt leadApartFromCopies(NodeScore other) {
+    /** Returns the lead of the first criterion that tells two scores apart, and has a lead. */
+    int leadOver(NodeScore other) {
         return IntStream.range(0, values.size())
-                .filter(i ->
-                        !values.get(i).criterion.isAboutCopies()
-                                && values.get(i).compareWith(other.values.get(i)) != 0)
-                .map(i -> values.get(i).lead)
-                .findFirst();
+                .filter(i -> values.get(i).compareWith(other.values.get(i)) != 0)
+                .flatMap(i -> values.get(i).lead.stream())
+                .findFirst()
+                .orElse(Points.USUAL_LEAD);
     }
 
     /** Returns all in which this node is better than another; empty if it is not the better one. */
@@ -88,6 +85,10 @@ public record NodeScore(Tier tier, List<Value<?>> values, int weight)
         }
         for (int i = 0; i < values.size(); i++) {
             values.get(i).reasonOver(other.values.get(i)).ifPresent(better::add);
+        }
+        if (better.contains(Preference.BESIDE_DATA)
+                || better.contains(Preference.BESIDE_UNKNOWN_COPY)) {
+            better.removeAll(IMPLIED_BY_A_COPY);
         }
         return better;
     }

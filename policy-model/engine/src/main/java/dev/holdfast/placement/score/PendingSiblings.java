@@ -3,6 +3,7 @@ package dev.holdfast.placement.score;
 import dev.holdfast.placement.nodes.NodeTrait;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -28,7 +29,7 @@ final class PendingSiblings implements Criterion<Boolean> {
     }
 
     @Override
-    public boolean isAboutCopies() {
-        return true;
+    public OptionalInt lead(ScoredPod pod) {
+        return Points.leadOfCopies(pod);
     }
 }

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.function.IntFunction;
 
 /**
@@ -58,7 +59,7 @@ public final class Points {
         for (int i = 0; i < sorted.size(); i++) {
             NodeScore score = sorted.get(i);
             if (i > 0 && score.compareTo(sorted.get(i - 1)) < 0) {
-                given = Math.max(1, Math.min(given - 1, BEST - lead(sorted.getFirst(), score)));
+                given = Math.max(1, Math.min(given - 1, BEST - sorted.getFirst().leadOver(score)));
             }
             Objects.requireNonNull(points.get(score))[0] = (byte) given;
         }
@@ -67,8 +68,12 @@ public final class Points {
         }
     }
 
-    private static int lead(NodeScore best, NodeScore other) {
-        return best.leadApartFromCopies(other)
-                .orElse(Math.ceilDiv(USUAL_LEAD * best.weight(), DataLocality.DEFAULT.weight()));
+    /**
+     * Returns the lead of a node that is nearer to the pod's copies, by {@code
+     * dataLocality.weight}.
+     */
+    static OptionalInt leadOfCopies(ScoredPod pod) {
+        return OptionalInt.of(
+                Math.ceilDiv(USUAL_LEAD * pod.weight(), DataLocality.DEFAULT.weight()));
     }
 }

@@ -1,50 +1,24 @@
 package dev.holdfast.placement.score;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.holdfast.placement.nodes.NodeTrait;
-import dev.holdfast.replica.DataVolume;
-import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.NodeState;
-import dev.holdfast.view.VolumeState.Copies.Listed;
+import dev.holdfast.replica.FollowingCopy;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.OptionalInt;
 
 /**
- * Prefers the nodes whose disks can take a copy of the volumes that follow their pod, as those with
- * Longhorn's {@code dataLocality: best-effort} do. Elsewhere the pod would stay remote. The value
- * is the number of such volumes that have room on the node, and no copy yet.
+ * Prefers the nodes whose disks can take the {@link FollowingCopy} of the pod's volumes. Elsewhere
+ * the pod would stay remote. The value is the number of such volumes that would be local there.
  */
 final class RoomForCopy implements Criterion<Long> {
     @Override
     public Measure<Long> measure(ScoredPod pod) {
-        List<BitSet> fitting =
-                DataVolume.allOf(pod.view(), pod.pod()).stream()
-                        .filter(data -> data.attracts() && !pod.copies().isEmpty())
-                        .map(data -> (Listed) requireNonNull(data.copies()))
-                        .filter(listed -> listed.traits().followingBytes() > 0)
-                        .map(listed -> nodesFor(pod.view(), listed))
-                        .toList();
+        List<BitSet> reached =
+                pod.following().stream().map(copy -> copy.nodes().reached()).toList();
         return new Measure<>(
-                fitting.stream().<NodeTrait>map(NodeTrait.IsAmong::new).toList(),
-                node -> fitting.stream().filter(nodes -> nodes.get(node)).count());
-    }
-
-    private static BitSet nodesFor(ClusterView view, Listed volume) {
-        BitSet nodes = new BitSet();
-        for (int id = 0; id < view.nodeBound(); id++) {
-            @Nullable NodeState node = view.node(id);
-            nodes.set(
-                    id,
-                    node != null
-                            && view.roomForCopy(volume.system(), node.name())
-                                    >= volume.traits().followingBytes());
-        }
-        // A node with a current copy has won by an earlier criterion, and needs no room.
-        volume.current().mapToInt(view::nodeId).filter(id -> id >= 0).forEach(nodes::clear);
-        return nodes;
+                reached.stream().<NodeTrait>map(NodeTrait.IsAmong::new).toList(),
+                node -> reached.stream().filter(nodes -> nodes.get(node)).count());
     }
 
     @Override
@@ -57,8 +31,11 @@ final class RoomForCopy implements Criterion<Long> {
         return 0L;
     }
 
+    /**
+     * Pods that are scored together all see the same free space, so an emptier node may still win.
+     */
     @Override
-    public boolean isAboutCopies() {
-        return true;
+    public OptionalInt lead(ScoredPod pod) {
+        return OptionalInt.of(Points.SMALLEST_LEAD);
     }
 }

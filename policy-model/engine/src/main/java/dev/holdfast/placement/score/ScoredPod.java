@@ -12,6 +12,7 @@ import dev.holdfast.placement.siblings.SiblingNodes;
 import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.Role;
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.FollowingCopy;
 import dev.holdfast.replica.RoleContext;
 import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.view.ClusterView;
@@ -144,12 +145,35 @@ public record ScoredPod(
 
     private static CurrentCopies copiesOf(RoleContext context, PodState member) {
         Role role = context.role();
+        return seeksData(role)
+                ? CurrentCopies.of(context.view(), DataVolume.of(context.view(), role, member))
+                : CurrentCopies.NONE;
+    }
+
+    private static boolean seeksData(Role role) {
         DataLocality wanted = role.dataLocality();
-        return wanted.mode() == DataLocality.Mode.Off
-                        || wanted.weight() == 0
-                        || role.volume().isAlwaysAvailable()
-                ? CurrentCopies.NONE
-                : CurrentCopies.of(context.view(), DataVolume.of(context.view(), role, member));
+        return wanted.mode() != DataLocality.Mode.Off
+                && wanted.weight() > 0
+                && !role.volume().isAlwaysAvailable();
+    }
+
+    /** Returns the copies that would follow the pod, unless it does not seek its data. */
+    List<FollowingCopy> following() {
+        return member.map(its -> its.facts().firstRole())
+                .map(role ->
+                        FollowingCopy.among(
+                                view,
+                                seeksData(role.role())
+                                        ? DataVolume.of(view, role.role(), pod)
+                                        : List.of()))
+                .orElseGet(() -> followingOf(view, pod));
+    }
+
+    /** Returns the copies that would follow a pod without a policy. */
+    public static List<FollowingCopy> followingOf(ClusterView view, PodState pod) {
+        return StorkKey.NO_SCORES.isSet(view, pod)
+                ? List.of()
+                : FollowingCopy.among(view, DataVolume.allOf(view, pod));
     }
 
     /** Estimates the work of preparing the {@link Criteria}, in the unit of {@code WorkLimit}. */

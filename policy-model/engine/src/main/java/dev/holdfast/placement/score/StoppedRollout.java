@@ -3,6 +3,7 @@ package dev.holdfast.placement.score;
 import dev.holdfast.placement.score.DistanceFromSiblings.Near;
 import dev.holdfast.placement.score.SurvivalGoals.Outcome;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * Prefers the nodes that are best with the old pods of a rolling update counted, because a rollout
@@ -45,12 +46,12 @@ final class StoppedRollout implements Criterion<StoppedRollout.WithOldPods> {
      * knows where it has just put the others. So its spread constraint must win then.
      */
     @Override
-    public int lead(ScoredPod pod) {
+    public OptionalInt lead(ScoredPod pod) {
         boolean othersWait =
                 pod.member().stream()
                         .flatMap(member -> member.facts().groups().stream())
                         .anyMatch(group -> !group.others().waiting().isEmpty());
-        return othersWait ? Points.SMALLEST_LEAD : Points.USUAL_LEAD;
+        return OptionalInt.of(othersWait ? Points.SMALLEST_LEAD : Points.USUAL_LEAD);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.holdfast.placement.score;
 
 import dev.holdfast.placement.goals.RankedPlaces;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * Prefers the nodes where the goals of a member's policy turn out best, and then those with more
@@ -50,8 +51,9 @@ final class SurvivalGoals implements Criterion<SurvivalGoals.Outcome> {
     }
 
     @Override
-    public int lead(ScoredPod pod) {
-        return pod.midRollout().isPresent() ? Points.ROLLOUT_LEAD : Points.USUAL_LEAD;
+    public OptionalInt lead(ScoredPod pod) {
+        return OptionalInt.of(
+                pod.midRollout().isPresent() ? Points.ROLLOUT_LEAD : Points.USUAL_LEAD);
     }
 
     @Override

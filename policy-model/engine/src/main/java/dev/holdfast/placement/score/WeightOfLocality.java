@@ -2,6 +2,7 @@ package dev.holdfast.placement.score;
 
 import dev.holdfast.policy.DataLocality;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
@@ -17,7 +18,7 @@ final class WeightOfLocality implements Criterion<Double> {
             return Measure.always(none());
         }
         Measure<DistanceFromSiblings.Near> siblings = new DistanceFromSiblings().measure(pod);
-        Measure<Copies.Shares> copies = new Copies().measure(pod);
+        Measure<Copies.Share> copies = new Copies().measure(pod);
         return new Measure<>(
                 Stream.concat(siblings.reads().stream(), copies.reads().stream()).toList(),
                 node -> {
@@ -39,7 +40,7 @@ final class WeightOfLocality implements Criterion<Double> {
     }
 
     @Override
-    public boolean isAboutCopies() {
-        return true;
+    public OptionalInt lead(ScoredPod pod) {
+        return OptionalInt.empty();
     }
 }

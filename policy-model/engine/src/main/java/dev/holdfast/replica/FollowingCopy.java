@@ -1,0 +1,127 @@
+package dev.holdfast.replica;
+
+import dev.holdfast.view.AccessModes;
+import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.StorageHabit;
+import dev.holdfast.view.StorageSystemState;
+import dev.holdfast.view.VolumeState;
+import dev.holdfast.view.VolumeState.Copies.Listed;
+import dev.holdfast.view.VolumeState.Copy;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The copy that a storage system makes on the node of a volume's pod, as Longhorn does for {@code
+ * dataLocality: best-effort}. A volume with one copy then loses the old one.
+ *
+ * <p>This copy is only supposed. It counts where a node is chosen, and never for the goals of the
+ * present, for an eviction or as proof of data.
+ *
+ * @param volume empty while the claim is unbound
+ */
+public record FollowingCopy(
+        ClusterView view, String claim, Optional<VolumeState> volume, CopyPlaces places) {
+    /** The ids of the nodes that certainly get the copy, and of those that certainly do not. */
+    public record Nodes(BitSet reached, BitSet refused) {}
+
+    /** Returns those of some volumes that follow their pod. */
+    public static List<FollowingCopy> among(ClusterView view, List<DataVolume> volumes) {
+        return volumes.stream().flatMap(data -> of(view, data).stream()).toList();
+    }
+
+    /**
+     * Returns the copy of a volume that is new, or that has all its copies. Others do not follow.
+     */
+    public static Optional<FollowingCopy> of(ClusterView view, DataVolume data) {
+        @Nullable ClaimState claim = data.claim();
+        @Nullable VolumeState volume = data.volume();
+        if (claim == null || !(data.unbound() || (volume != null && follows(view, volume)))) {
+            return Optional.empty();
+        }
+        if (volume != null) {
+            return Optional.of(
+                    new FollowingCopy(
+                            view, claim.key(), Optional.of(volume), CopyPlaces.of(view, volume)));
+        }
+        return claim.storageClass()
+                .map(view::storageClass)
+                .filter(made ->
+                        claim.access() != AccessModes.MANY_NODES
+                                && made.layout().rules(view).followsPod())
+                .map(made ->
+                        new FollowingCopy(
+                                view,
+                                claim.key(),
+                                Optional.empty(),
+                                CopyPlaces.of(view, made, claim.request().size())));
+    }
+
+    private static boolean follows(ClusterView view, VolumeState volume) {
+        if (!volume.needs().follows() || !(volume.copies() instanceof Listed listed)) {
+            return volume.needs().follows();
+        }
+        return !listed.stale()
+                && listed.living(view) >= listed.wanted()
+                && Optional.ofNullable(view.storageSystemOf(volume))
+                        .flatMap(StorageSystemState::hosts)
+                        .filter(hosts -> hosts.does(StorageHabit.REBUILDS_NOTHING, listed))
+                        .isEmpty();
+    }
+
+    /**
+     * Whether the volume is known to have or get a current copy on a node once its pod runs there.
+     */
+    public boolean reaches(NodeState node) {
+        return reaches(node, places.on(node));
+    }
+
+    private boolean reaches(NodeState node, CopyVerdict verdict) {
+        return verdict == CopyVerdict.YES
+                || (node.ready()
+                        && volume.isPresent()
+                        && volume.get().copies() instanceof Listed listed
+                        && (listed.has(node.name(), Copy.State.Current)
+                                || listed.has(node.name(), Copy.State.Rebuilding)));
+    }
+
+    /** Asks about every node, once for each view. */
+    public Nodes nodes() {
+        return view.remembered(
+                Nodes.class,
+                List.of(Nodes.class, claim),
+                _ -> {
+                    Nodes found = new Nodes(new BitSet(), new BitSet());
+                    for (int id = 0; id < view.nodeBound(); id++) {
+                        @Nullable NodeState node = view.node(id);
+                        if (node != null) {
+                            CopyVerdict verdict = places.on(node);
+                            found.reached.set(id, reaches(node, verdict));
+                            found.refused.set(id, verdict.isNo());
+                        }
+                    }
+                    return found;
+                });
+    }
+
+    /**
+     * Returns an existing volume as it will be once its pod has run on a node. Empty if it has no
+     * copies yet, or they stay as they are.
+     */
+    public Optional<VolumeState> after(NodeState node) {
+        if (volume.isEmpty()
+                || !(volume.get().copies() instanceof Listed listed)
+                || !reaches(node)) {
+            return Optional.empty();
+        }
+        // Which of several old copies goes is the storage system's choice, so all are kept.
+        List<Copy> copies =
+                listed.wanted() == 1
+                        ? List.of(new Copy(node.name(), Copy.State.Current))
+                        : listed.withCurrent(node.name()).copies();
+        return Optional.of(volume.get().withCopies(listed.with(copies)));
+    }
+}
