@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -419,9 +418,13 @@ final class ViewParts {
             return;
         }
         List<PodState> users =
-                Stream.ofNullable(mounts.get(claim.namespace(), claim.name()))
-                        .flatMap(names -> names.values().stream())
-                        .flatMap(name -> Stream.ofNullable(pods.get(claim.namespace(), name)))
+                Objects.requireNonNullElse(
+                                mounts.get(claim.namespace(), claim.name()),
+                                PersistentMap.<String, String>empty())
+                        .values()
+                        .stream()
+                        .map(name -> pods.get(claim.namespace(), name))
+                        .filter(Objects::nonNull)
                         .toList();
         arriving = arriving.with(volume, users);
     }

@@ -607,6 +607,13 @@ final class Life {
             type(command.split(" ", -1), advice);
         }
         world.settle();
+        if (world.setting.disks() == World.Disks.FOLLOWING) {
+            // Longhorn makes the new copy, and then removes the old one. Nobody has to ask for
+            // that.
+            world.storage.orElseThrow().model.rebuild();
+            world.storage.orElseThrow().model.rebuild();
+            world.settle();
+        }
         if (advice.steps().stream().allMatch(Life::needsNoPerson)
                 && world.pods().stream().allMatch(PodState::ready)) {
             for (Survive.OfRole role : answer.roles()) {
