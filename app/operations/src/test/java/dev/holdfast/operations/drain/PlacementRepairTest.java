@@ -132,4 +132,27 @@ final class PlacementRepairTest extends Drains {
                 .doesNotContain("holdfast move", "Enforce");
         assertThat(cluster.evictions).containsExactly("db-0");
     }
+
+    @Test
+    void noMoveIsAdvisedWhereOnlyAnotherCopyHelps() {
+        cluster =
+                new FakeCluster(
+                        new SmallCluster()
+                                .nodes("a1", "a2", "b1")
+                                .policy(
+                                        "p",
+                                        "{selector: {matchLabels: {app: db}}, roles: [{replication: {factor: 1}, survive: [{lose: {zone: 1}, after: Failover}]}]}")
+                                .db("db-0@b1")
+                                .replicated("db-0", Amount.Word.One, "a1", "b1"));
+        cluster.command =
+                _ -> {
+                    cluster.state.replicated("db-0", Amount.Word.One, "a1", "a2");
+                    return FakeCluster.ends(0);
+                };
+        restartSeconds = 0;
+
+        assertThat(stopped(List.of("b1")))
+                .contains("have the storage system move a copy of the volumes of ns/db-0")
+                .doesNotContain("holdfast move");
+    }
 }

@@ -406,4 +406,21 @@ final class ReplicaRemovalTest extends Drains {
                         "First remove disk default-disk of a1",
                         "To fix it");
     }
+
+    @Test
+    void nobodyIsToldToSwitchSchedulingOnForANodeThatIsGone() throws CommandFailed {
+        longhorn.volume("v1", List.of("b1", "c1"));
+        longhorn.settle();
+        cluster.command =
+                node -> {
+                    longhorn.refusal = Optional.of("the Kubernetes node is gone");
+                    cluster.delete(node);
+                    return FakeCluster.ends(0);
+                };
+
+        drain(FIRST, Flag.REPLACE);
+
+        assertThat(longhorn.closedByDrain).contains("a1");
+        assertThat(out.toString()).doesNotContain("stays switched off");
+    }
 }
