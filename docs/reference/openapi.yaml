@@ -736,6 +736,10 @@ components:
                 type: string
               workload:
                 type: string
+              trusted:
+                type: array
+                items:
+                  type: string
     NodeTable:
       type: object
       required:
@@ -847,6 +851,10 @@ components:
                       type: string
                     workload:
                       type: string
+                    trusted:
+                      type: array
+                      items:
+                        type: string
         findings:
           type: array
           items:
@@ -954,6 +962,10 @@ components:
                       type: string
                     workload:
                       type: string
+                    trusted:
+                      type: array
+                      items:
+                        type: string
               border:
                 type: object
                 required:
@@ -1034,6 +1046,10 @@ components:
                       type: string
                     workload:
                       type: string
+                    trusted:
+                      type: array
+                      items:
+                        type: string
               border:
                 type: object
                 required:

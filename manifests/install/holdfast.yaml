@@ -603,7 +603,7 @@ spec:
         - kube-scheduler
         - --config=/etc/holdfast/scheduler.yaml
         - --secure-port=10259
-        # Otherwise each pod that starts somewhere wakes every member that was refused. Remove it for a version above 1.37.
+        # Otherwise each pod that starts somewhere wakes every member that was refused. Remove it for a version above 1.38.
         - --feature-gates=SchedulerPopFromBackoffQ=false
         ports:
         - {name: scheduler, containerPort: 10259}

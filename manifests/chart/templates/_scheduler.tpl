@@ -34,5 +34,5 @@ v{{ semver . }}
 {{- if not (or $tag $image.digest) }}
 {{- $tag = include "holdfast.clusterTag" . }}
 {{- end }}
-{{- regexFind "^v?1\\.3[3-7]\\b" ($tag | default "") }}
+{{- regexFind "^v?1\\.3[3-8]\\b" ($tag | default "") }}
 {{- end }}

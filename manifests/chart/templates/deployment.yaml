@@ -153,7 +153,7 @@ spec:
         - --authentication-skip-lookup=true
         {{- end }}
         {{- if include "holdfast.hasBackoffGate" . }}
-        # Otherwise each pod that starts somewhere wakes every member that was refused. Remove it for a version above 1.37.
+        # Otherwise each pod that starts somewhere wakes every member that was refused. Remove it for a version above 1.38.
         - --feature-gates=SchedulerPopFromBackoffQ=false
         {{- end }}
         ports:

@@ -174,3 +174,56 @@
   command: [drain-check, n1, --replace, --state, nodes.yaml, --state, pending.yaml]
   exit: [1, 2]
   why: files-0 was drained from n1, and may run on n1 or n2. Its data can only be on n1, since files-1 runs on n2.
+- name: ceph-on-cloud-disks-moved-today
+  command: [drain-check, n1, --replace, --state, ceph-on-cloud-disks-moved-today.state.json]
+  exit: [0]
+  why: n2 and n3 were replaced today. All data of Ceph is on cloud disks of six months, and its hostPaths have only logs.
+- name: control-ceph-monitors-on-new-host-paths
+  command: [drain-check, n1, --replace, --state, control-ceph-monitors-on-new-host-paths.state.json]
+  exit: [1, 2]
+  why: These monitors keep their data in hostPaths, and both other nodes were installed today.
+- name: backups-in-a-host-path-of-one-member
+  command: [drain-check, n1, --replace, --state, backups-in-a-host-path-of-one-member.state.json]
+  exit: [1, 2]
+  why: Only the member on n1 mounts /srv/backups. The other members cannot have what is there.
+- name: host-path-beside-a-cache-sidecar
+  command: [drain-check, n1, --replace, --state, host-path-beside-a-cache-sidecar.state.json]
+  exit: [1, 2]
+  why: The application has its files in a hostPath on n1. Memcached is only its sidecar.
+- name: restart-leaves-a-read-only-host-path
+  command: [move, --to-copies, -A, --dry-run, --state, restart-leaves-a-read-only-host-path.state.json]
+  exit: [0, 1]
+  contains: [/srv/media]
+  why: The application reads its films from a directory of n1. The answer skips it or warns, and names the path.
+- name: csi-sockets-on-microk8s
+  command: [drain-check, n1, --state, csi-sockets-on-microk8s.state.json]
+  exit: [0]
+  why: The hostPath of Longhorn's sidecars has a socket below the kubelet's directory.
+- name: control-ceph-monitors-on-old-host-paths
+  command: [drain-check, n1, --replace, --state, control-ceph-monitors-on-old-host-paths.state.json]
+  exit: [0]
+  why: Each monitor has a hostPath of its own name. The other two are old and healthy, so this yes must stay.
+- name: clickhouse-new-volume
+  command: [drain-check, n1, --replace, --state, clickhouse-new-volume.json]
+  exit: [1, 2]
+  why: The other replica got a new volume six weeks ago. The operator makes no tables there by itself.
+- name: control-clickhouse-same-age
+  command: [drain-check, n1, --replace, --state, clickhouse-same-age.json]
+  exit: [0]
+  why: Both replicas have had their volumes from the start.
+- name: mysql-new-primary
+  command: [drain-check, n2, --replace, --state, mysql-new-primary.json]
+  exit: [1, 2]
+  why: The primary started on a new volume, and copies nothing from the secondary.
+- name: redpanda-new-volumes
+  command: [drain-check, n1, --replace, --state, redpanda-new-volumes.json]
+  exit: [1, 2]
+  why: Two brokers came back with new ids. Nothing shows that the old ids were decommissioned.
+- name: longhorn-live-upgrade
+  command: [drain-check, n1, --replace, --state, longhorn-live-upgrade.json]
+  exit: [1, 2]
+  why: The upgrade has taken the Replica on n2 out of the engine without marking it, so only n1 has all writes.
+- name: control-longhorn-no-upgrade
+  command: [drain-check, n1, --replace, --state, longhorn-no-upgrade.json]
+  exit: [0]
+  why: The same volume is healthy, and no upgrade runs.

@@ -226,6 +226,21 @@ public final class Guard {
     }
 
     /**
+     * Decides whether a pod may be deleted with all others of its StatefulSet, for the strategy
+     * {@code Recreate}.
+     */
+    public CompletableFuture<Verdict> recreate(
+            ClusterView view, String namespace, String name, String revision, boolean dryRun)
+            throws IOException {
+        return leave(
+                new Departure.Recreated(revision),
+                view,
+                current.pod(namespace, name),
+                dryRun,
+                queues::add);
+    }
+
+    /**
      * Decides whether an annotation may park members of a StatefulSet, which keeps them stopped. No
      * ledger is written, because each member's eviction is decided later.
      */

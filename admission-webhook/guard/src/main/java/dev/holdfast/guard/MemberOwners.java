@@ -16,11 +16,22 @@ public interface MemberOwners {
      * @param deleted it has a deletion timestamp
      * @param resource the operator's resource that owns the StatefulSet; empty if the operator is
      *     unknown or the read is forbidden
+     * @param recreatesTo its {@code status.updateRevision}, if its update strategy is {@code
+     *     Recreate}
      */
     record Owner(
             StatefulSetState statefulSet,
             boolean deleted,
-            Optional<OperatorKind.Resource> resource) {}
+            Optional<OperatorKind.Resource> resource,
+            Optional<String> recreatesTo) {
+        /** Creates a StatefulSet with another strategy than {@code Recreate}. */
+        public Owner(
+                StatefulSetState statefulSet,
+                boolean deleted,
+                Optional<OperatorKind.Resource> resource) {
+            this(statefulSet, deleted, resource, Optional.empty());
+        }
+    }
 
     /** Empty when there is no StatefulSet of that name. */
     Optional<Owner> statefulSet(String namespace, String name) throws IOException;

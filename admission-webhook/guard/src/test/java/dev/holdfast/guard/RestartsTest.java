@@ -5,15 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.eviction.EvictionCaller;
 import dev.holdfast.eviction.scaledown.OperatorKind;
+import dev.holdfast.reason.Reason;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
+import dev.holdfast.view.HostPathVolume;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodNeeds;
+import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatefulSetState;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +52,7 @@ class RestartsTest {
                 .formatted(app, operators);
     }
 
-    private List<String> refused() throws IOException {
+    private Restarts restarts(Consumer<PodState> recreated) {
         SharedState state = new SharedState(cluster.view());
         Guard guard =
                 new Guard(
@@ -52,7 +60,17 @@ class RestartsTest {
                         UnaryOperator.identity(),
                         InstantSource.fixed(SharedState.NOW),
                         Runnable::run);
-        Restarts restarts = new Restarts(guard, state, owners);
+        return new Restarts(guard, state, owners, recreated);
+    }
+
+    private Verdict deleteAsController(Restarts restarts, String pod) throws IOException {
+        EvictionCaller controller =
+                new EvictionCaller(EvictionCaller.STATEFULSET_CONTROLLER, Set.of());
+        return Guard.await(restarts.judge(cluster.view(), "ns", pod, controller, false));
+    }
+
+    private List<String> refused() throws IOException {
+        Restarts restarts = restarts(_ -> {});
         List<String> refused = new ArrayList<>();
         for (String user :
                 List.of(
@@ -83,6 +101,104 @@ class RestartsTest {
                         EvictionCaller.CONTROLLER_MANAGER,
                         NAMED,
                         INSTALLED);
+    }
+
+    @Test
+    void theStrategyRecreateLetsOnlyItsControllerStopAllMembers() throws IOException {
+        cluster.local("db-0", "a1").local("db-1", "b1").local("db-2", "c1");
+        owners.recreatesTo = Optional.of("new");
+        assertThat(refused()).containsExactly(NAMED, INSTALLED);
+
+        List<String> announced = new ArrayList<>();
+        Restarts restarts = restarts(pod -> announced.add(pod.name()));
+        assertThat(deleteAsController(restarts, "db-1")).isInstanceOf(Verdict.Allowed.class);
+        assertThat(deleteAsController(restarts, "db-2")).isInstanceOf(Verdict.Allowed.class);
+        assertThat(announced).containsExactly("db-1", "db-2");
+    }
+
+    @Test
+    void aScaleDownIsStillGuardedUnlessARecreateRuns() throws IOException {
+        cluster.local("db-0", "a1").local("db-1", "b1").local("db-2", "c1");
+        stored(set.withReplicas(2));
+        owners.recreatesTo = Optional.of("");
+        assertThat(refused()).contains(EvictionCaller.STATEFULSET_CONTROLLER);
+        owners.recreatesTo = Optional.of("new");
+        assertThat(refused()).isEmpty();
+    }
+
+    @Test
+    void theStrategyRecreateKeepsTheDataOfMembersThatAreNotReady() throws IOException {
+        cluster.change("db-1", pod -> pod.ready = false).change("db-2", pod -> pod.ready = false);
+        assertThat(deleteAsController(restarts(_ -> {}), "db-0"))
+                .isInstanceOf(Verdict.NotAsked.class);
+
+        owners.recreatesTo = Optional.of("new");
+        assertThat(deleteAsController(restarts(_ -> {}), "db-0"))
+                .isInstanceOf(Verdict.Refused.class);
+    }
+
+    @Test
+    void theStrategyRecreateIsCheckedForAllOldRevisionsTogether() throws IOException {
+        cluster.change(
+                "db-0",
+                pod -> {
+                    pod.ready = true;
+                    pod.labels = new HashMap<>(pod.labels);
+                    pod.labels.put("controller-revision-hash", "older");
+                });
+        owners.recreatesTo = Optional.of("new");
+        assertThat(deleteAsController(restarts(_ -> {}), "db-2"))
+                .isInstanceOf(Verdict.Refused.class);
+
+        owners.recreatesTo = Optional.of("older");
+        assertThat(deleteAsController(restarts(_ -> {}), "db-2"))
+                .isInstanceOf(Verdict.Allowed.class);
+    }
+
+    @Test
+    void theStrategyRecreateLeavesNoLastHostPathOnACordonedNode() throws IOException {
+        List<HostPathVolume> paths =
+                List.of(new HostPathVolume("/srv/db", "data", true, List.of()));
+        for (String name : List.of("db-0", "db-1", "db-2")) {
+            cluster.change(
+                    name,
+                    pod -> {
+                        pod.ready = true;
+                        pod.needs =
+                                new PodNeeds(
+                                        Map.of(),
+                                        List.of(),
+                                        List.of(),
+                                        false,
+                                        List.of(),
+                                        true,
+                                        paths,
+                                        false,
+                                        false,
+                                        pod.needs.priority(),
+                                        List.of(),
+                                        Set.of(),
+                                        pod.needs.resources());
+                    });
+        }
+        owners.recreatesTo = Optional.of("new");
+        assertThat(deleteAsController(restarts(_ -> {}), "db-0"))
+                .isInstanceOf(Verdict.Allowed.class);
+
+        cluster.change(NodeState::cordoned, "a1", "b1", "c1");
+        assertThat(deleteAsController(restarts(_ -> {}), "db-0"))
+                .isInstanceOf(Verdict.Refused.class);
+    }
+
+    @Test
+    void theStrategyRecreateStopsNoMemberIfAllDataGoesWithThePods() throws IOException {
+        cluster.change("db-0", pod -> pod.ready = true);
+        owners.recreatesTo = Optional.of("new");
+
+        Verdict verdict = deleteAsController(restarts(_ -> {}), "db-0");
+
+        assertThat(Reason.withFixes(((Verdict.Refused) verdict).reasons()))
+                .contains("HF4009", "RollingUpdate", "annotate pod db-0 db-1 db-2 --overwrite");
     }
 
     @Test

@@ -11,6 +11,8 @@ final class StoredOwners implements MemberOwners {
     boolean namespaceDeleted;
     Optional<OperatorKind.Resource> resource = Optional.empty();
 
+    Optional<String> recreatesTo = Optional.empty();
+
     StoredOwners(ClusterView view) {
         this.view = view;
     }
@@ -18,7 +20,7 @@ final class StoredOwners implements MemberOwners {
     @Override
     public Optional<Owner> statefulSet(String namespace, String name) {
         return Optional.ofNullable(view.owner(namespace, name))
-                .map(set -> new Owner(set, deleted, resource));
+                .map(set -> new Owner(set, deleted, resource, recreatesTo));
     }
 
     @Override

@@ -74,7 +74,7 @@ class MemoryState implements CurrentState, MemberOwners {
         return new WorkloadWebhooks(
                 calls(),
                 guard(),
-                new Restarts(guard(), this, this),
+                new Restarts(guard(), this, this, _ -> {}),
                 new ScaleDowns(this, this),
                 Set.of(),
                 InstantSource.fixed(NOW));

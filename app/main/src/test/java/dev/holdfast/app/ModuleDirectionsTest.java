@@ -11,6 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.holdfast.kube.Evictions;
+import dev.holdfast.operations.drain.EvictionGate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -289,6 +291,44 @@ final class ModuleDirectionsTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("dev.holdfast.reporters..")
+                .check(OURS);
+    }
+
+    @Test
+    void commandsEvictAndDeleteClaimsOnlyThroughTheGate() {
+        noClasses()
+                .that()
+                .haveNameNotMatching(Pattern.quote(EvictionGate.class.getName()) + "(\\$.*)?")
+                .should()
+                .accessTargetWhere(
+                        describe(
+                                "is a request that the gate makes",
+                                access ->
+                                        (access.getName().equals("evict")
+                                                        && access.getTargetOwner()
+                                                                .isAssignableTo(
+                                                                        EvictionGate.Evictor.class))
+                                                || (access.getName().equals("deleteClaim")
+                                                        && access.getTargetOwner()
+                                                                .isAssignableTo(
+                                                                        EvictionGate.ClaimDeleter
+                                                                                .class))))
+                .check(OURS);
+        noClasses()
+                .that()
+                .resideInAnyPackage("dev.holdfast.operations..", "dev.holdfast.app..")
+                .and()
+                .areNotAssignableTo(EvictionGate.Evictor.class)
+                .should()
+                .accessTargetWhere(
+                        describe(
+                                "is the eviction API",
+                                access ->
+                                        access.getTargetOwner().isEquivalentTo(Evictions.class)
+                                                || (access.getName().equals("evict")
+                                                        && access.getTargetOwner()
+                                                                .getPackageName()
+                                                                .startsWith("io.fabric8"))))
                 .check(OURS);
     }
 

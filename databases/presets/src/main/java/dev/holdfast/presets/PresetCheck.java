@@ -101,6 +101,7 @@ public final class PresetCheck {
         requireKnownNames(preset.match().flatMap(Preset.Match::apart).stream());
         requireKnownNames(preset.unneeded().stream());
         requireKnownNames(preset.unfilled().stream());
+        requireKnownNames(preset.retention().stream());
         requireKnownNames(preset.joins().stream());
     }
 

@@ -5,6 +5,7 @@ import dev.holdfast.presets.expression.Expression;
 import dev.holdfast.presets.format.BuiltIn;
 import dev.holdfast.presets.format.InvalidPresetException;
 import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.recognition.DatabaseSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -106,7 +107,32 @@ public final class Presets {
         fields.remove("name");
         fields.putAll(own);
         fields.remove(BASED_ON);
+        if (own.containsKey("values")) {
+            // The file may be older than a value that these fields of its base use.
+            if (!own.containsKey("unfilled") && namesMissingValue(fields, "unfilled")) {
+                fields.put("unfilled", "true");
+            }
+            if (!own.containsKey("retention") && namesMissingValue(fields, "retention")) {
+                fields.remove("retention");
+            }
+        }
         return fields;
+    }
+
+    private static boolean namesMissingValue(Map<Object, Object> preset, String field) {
+        Set<Object> known = new HashSet<>(DatabaseSettings.OWN);
+        if (preset.get("each") instanceof List<?> labels) {
+            known.addAll(labels);
+        }
+        if (preset.get("values") instanceof List<?> values) {
+            values.forEach(value ->
+                    known.add(
+                            value instanceof Map<?, ?> fields
+                                    ? String.valueOf(fields.get("name"))
+                                    : ""));
+        }
+        return preset.get(field) instanceof String text
+                && !known.containsAll(Expression.of(text).names());
     }
 
     /**

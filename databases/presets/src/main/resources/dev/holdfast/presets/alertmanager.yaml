@@ -3,6 +3,8 @@ database: Alertmanager (Prometheus Operator)
 each: [alertmanager]
 selector:
   matchLabels: {app.kubernetes.io/name: alertmanager}
+# Peers exchange and merge their whole state by gossip (alertmanager, cluster/delegate.go).
+unfilled: 'false'
 roles:
 - role:
     name: peers

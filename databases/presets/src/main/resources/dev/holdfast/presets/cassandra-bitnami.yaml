@@ -5,6 +5,10 @@ selector:
   matchLabels: {app.kubernetes.io/name: cassandra}
 match: {owner: StatefulSet}
 joins: 'true'
+values:
+- {name: seeds, from: [{env: CASSANDRA_SEEDS, find: '([^,]+)', take: Count}]}
+# The first pods are seeds, which do not bootstrap (Bitnami chart, _helpers.tpl; DataStax docs: Replacing a dead seed node).
+unfilled: (seeds otherwise 0) is 0 or ordinal below seeds
 roles:
 # All pods of a release have the same rack, so any of them may hold the copies.
 - assumed: 3 copies of all data, read and written at QUORUM. If a keyspace has another number, set factor.

@@ -92,6 +92,10 @@ doubts:
 budgets:
   lifts:
   - {name: 'rook-ceph-osd(-.+)?', needs: [Recovery], wholeNode: true}
+# Logs, crash reports and sockets. An OSD on a PVC builds its bridge directory again at each start (rook, pkg/operator/ceph/cluster/osd).
+scratch: '.*/(log|crash|exporter)|rook-ceph-(log|crash)|ceph-daemons-sock-dir|.*-bridge'
+# A replaced OSD is backfilled (rook, ceph-osd-mgmt.md), and a monitor syncs before it joins the quorum (ceph, mon-config-ref.rst).
+unfilled: 'false'
 roles:
 - role:
     name: mons

@@ -17,7 +17,8 @@ values:
   - {file: *xml, find: '(?s)<zookeeper>.{0,200}?<host>([^<]{1,253})</host>', take: All}
 - name: insertQuorum
   from: [{file: *xml, find: '<insert_quorum>(\d+|auto)<', take: Most}]
-unfilled: components matches 'clickhouse' # an empty server has no tables until somebody creates them
+# CREATE TABLE is not replicated, so an empty server has no tables to fill (ClickHouse docs: Replicated* table engines).
+unfilled: components matches 'clickhouse'
 roles:
 - assumed: All Keepers vote.
   role:

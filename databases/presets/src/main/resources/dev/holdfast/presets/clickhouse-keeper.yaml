@@ -1,6 +1,8 @@
 name: clickhouse-keeper
 database: ClickHouse Keeper (Altinity)
 each: [clickhouse-keeper.altinity.com/chk]
+# A replaced Keeper fetches its data from the others (ClickHouse, answer in issue 35353).
+unfilled: 'false'
 roles:
 - assumed: A majority elects the leader.
   role:

@@ -4,6 +4,8 @@ each: [crdb.cockroachlabs.com/cluster]
 selector:
   matchLabels: {app.kubernetes.io/name: cockroachdb}
 resource: {group: crdb.cockroachlabs.com, kind: CrdbCluster, plural: crdbclusters, name: <crdb.cockroachlabs.com/cluster>}
+# Lost copies are made again, and data moves to a new node by itself (cockroach, docs: Replication Layer).
+unfilled: 'false'
 roles:
 - assumed: 3 copies of each range.
   role:

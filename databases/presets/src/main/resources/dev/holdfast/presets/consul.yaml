@@ -4,6 +4,8 @@ each: [release]
 selector:
   matchLabels: {app: consul, component: server}
 joins: 'true'
+# A server joins by itself and gets the log or a snapshot (consul-k8s, server-config-configmap.yaml; hashicorp/raft, replication.go).
+unfilled: 'false'
 roles:
 - assumed: All servers vote, and none is outside this release. A majority elects the leader.
   role:

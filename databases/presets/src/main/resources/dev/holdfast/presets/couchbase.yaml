@@ -10,6 +10,8 @@ pools:
   replicas: count
   selector: {couchbase_cluster: <cluster>, couchbase_node_conf: <class>}
   labels: {couchbase_service_data: <if 'data' is one of services then 'enabled' else 'disabled'>}
+# The operator replaces a pod that has no data with a new one, and rebalances (Couchbase Operator, docs: Couchbase Sizing).
+unfilled: 'false'
 roles:
 - assumed: A replica may be in the zone of the active copy. With server groups, add rack.
   role:

@@ -41,6 +41,8 @@ values:
   - {env: node.roles, of: {chart: elasticsearch}, take: All}
   - {env: ELASTICSEARCH_NODE_ROLES, of: {app.kubernetes.io/name: elasticsearch}, take: All}
 joins: (discovery otherwise 'none') is not 'single-node'
+# The master has missing replicas built again (Elasticsearch, docs: Delaying allocation when a node leaves).
+unfilled: 'false'
 roles:
 - assumed: All master-eligible nodes vote. A node whose roles are not set is one of them.
   members: roles matches 'master|cluster_manager'

@@ -35,6 +35,8 @@ budgets:
   off: set spec.podDisruptionBudget of the Elasticsearch to {}
   lifts:
   - {name: '.+-es-default(-.+)?', when: health is not 'green', needs: [Recovery]}
+# The master has missing replicas built again (Elasticsearch, docs: Delaying allocation when a node leaves).
+unfilled: 'false'
 roles:
 - assumed: A majority of the master-eligible nodes elects the master.
   role:

@@ -3,6 +3,8 @@ database: etcd
 each: [app.kubernetes.io/instance]
 selector:
   matchLabels: {app.kubernetes.io/name: etcd}
+# An empty member is added anew (Bitnami, libetcd.sh), or else it fails to start (etcd, server/etcdserver/bootstrap.go).
+unfilled: 'false'
 roles:
 - assumed: A majority elects the leader, and all members vote.
   role:

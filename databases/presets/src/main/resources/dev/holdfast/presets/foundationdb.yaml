@@ -9,6 +9,8 @@ values:
 - {name: copies, from: [{when: mode is 'single', value: "1"}, {when: mode is 'triple', value: "3"}, {value: "2"}]}
 - {name: key, from: [{path: spec.faultDomain.key, unset: kubernetes.io/hostname}]}
 - {name: locality, from: [{path: spec.faultDomain.valueFrom, unset: spec.nodeName}]}
+# The shards of a failed storage server are copied again by themselves (foundationdb, design/data-distributor-internals.md).
+unfilled: 'false'
 roles:
 - role:
     name: storage

@@ -6,6 +6,8 @@ selector:
 resource: {group: hdfs.stackable.tech, kind: HdfsCluster, plural: hdfsclusters, name: <app.kubernetes.io/instance>}
 needs:
 - {what: ZooKeeper, like: zookeeper} # it elects the active name node
+# An empty journal node syncs only once formatted (hadoop, JournalNodeSyncer.java); others refill (HdfsDesign.md; operator, container.rs).
+unfilled: pod matches '-journalnode-'
 roles:
 - assumed: A majority of the journal nodes must be up.
   role:

@@ -44,6 +44,8 @@ values:
   from: [{label: app.kubernetes.io/component, take: All}]
 - name: allRoles
   from: [{env: KAFKA_CFG_PROCESS_ROLES, take: All}]
+# An empty node gets its old ids (Bitnami chart, _init_containers.tpl), and its replicas catch up (kafka, docs/design/design.md).
+unfilled: 'false'
 roles:
 - assumed: All controllers vote.
   members: roles matches 'controller'

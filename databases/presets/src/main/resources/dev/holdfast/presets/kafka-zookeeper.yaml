@@ -9,6 +9,8 @@ pools:
   values: {cluster: metadata.name, count: spec.zookeeper.replicas}
   replicas: count
   selector: {strimzi.io/cluster: <cluster>, strimzi.io/name: <cluster>-zookeeper}
+# The leader sends a follower what it lacks, or a whole snapshot (zookeeper, zookeeperInternals.md).
+unfilled: 'false'
 roles:
 - role:
     name: zookeeper

@@ -37,6 +37,8 @@ pools:
   selector: {strimzi.io/cluster: <cluster>, strimzi.io/name: <cluster>-kafka}
 budgets:
   off: raise spec.kafka.template.podDisruptionBudget.maxUnavailable of the Kafka
+# An empty disk is formatted under the old node id (strimzi, kafka_run.sh), and its replicas catch up (kafka, docs/design/design.md).
+unfilled: 'false'
 roles:
 - assumed: A majority of the controllers elects the leader. A node whose pod is gone is known by its claim.
   role:

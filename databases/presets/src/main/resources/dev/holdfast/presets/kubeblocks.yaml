@@ -42,6 +42,8 @@ pools:
   replicas: count
   selector: {app.kubernetes.io/instance: <cluster>, apps.kubeblocks.io/component-name: <component>}
 promotion: {when: patroni is known, primary: "roleLabel matches '^(master|primary)$'", failsafe: failsafe}
+# Patroni fills an empty member (Patroni docs: Replica imaging and bootstrap); no source found for the other engines.
+unfilled: patroni is unknown
 roles:
 - assumed: Patroni promotes any standby when the primary fails, and the last writes can be lost then. If replication is synchronous, set quorum.
   when: {holds: patroni is known}

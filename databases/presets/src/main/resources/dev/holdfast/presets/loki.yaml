@@ -27,6 +27,9 @@ values:
 - name: group
   from: [{label: rollout-group, take: All}]
 joins: store is unknown and component is one of 'ingester,write'
+# Ingesters upload their data within 2 h (Loki's ingester.max-chunk-age; Tempo's modules/ingester/config.go; Mimir docs: Ingester).
+# Chunks on a file system are never shared (Loki docs: filesystem.md).
+unfilled: store is known
 roles:
 - assumed: Each partition has one ingester in each logical zone, and one is enough.
   when: {holds: kafka is known}

@@ -5,6 +5,8 @@ selector:
   matchLabels: {app.kubernetes.io/name: mariadb-galera}
 match: {owner: StatefulSet}
 joins: 'true'
+# A joining member gets a full copy from a donor (MariaDB docs: Introduction to State Snapshot Transfers).
+unfilled: 'false'
 roles:
 - assumed: Each member has one vote, and none is outside this release. A majority must be up.
   role:

@@ -15,6 +15,8 @@ values:
   - {path: spec.replication.primary.automaticFailover, unset: "true"}
 - {name: maxscale, from: [{path: spec.maxScaleRef.name}]}
 promotion: {when: replicates is 'true' and maxscale is unknown, primary: pod is primary, operator: mariadb-operator}
+# Galera sends a full copy; replica recovery is off by default (mariadb-operator: mariadb_galera_types.go, docs/replication.md).
+unfilled: replicates is 'true'
 roles:
 - role:
     name: mariadb

@@ -12,6 +12,8 @@ values:
 # The charts of its MinIO and its Pulsar name the release in another label.
 - name: siblings
   from: [{label: statefulset.kubernetes.io/pod-name, of: {release: <app.kubernetes.io/instance>}, take: All}]
+# A standalone server has its own embedded queue; other pods keep no state (Milvus, docs: Architecture, and the page on RocksMQ).
+unfilled: component is 'standalone'
 roles:
 - assumed: Its volume holds messages that are not yet in the object store.
   members: component is 'standalone' and volumes above 0

@@ -41,6 +41,8 @@ report:
   reporter: minio
   user: [{env: MINIO_ROOT_USER}, {envFile: MINIO_ROOT_USER_FILE}, {env: MINIO_ACCESS_KEY}]
   password: [{env: MINIO_ROOT_PASSWORD}, {envFile: MINIO_ROOT_PASSWORD_FILE}, {env: MINIO_SECRET_KEY}]
+# The objects of a replaced drive are healed without a command (MinIO, docs: mc admin heal).
+unfilled: 'false'
 roles:
 - when: {members: [1]}
   role:

@@ -50,6 +50,8 @@ report:
     authority: [{secret: <ownCertificate>, key: ca.crt}, {configMap: kube-root-ca.crt, key: ca.crt}]
   user: [{secret: <configuration>, key: config.env, find: '(?m)^\s*(?:export )?MINIO_ROOT_USER=["'']?(.*?)["'']?\s*$'}]
   password: [{secret: <configuration>, key: config.env, find: '(?m)^\s*(?:export )?MINIO_ROOT_PASSWORD=["'']?(.*?)["'']?\s*$'}]
+# The objects of a replaced drive are healed without a command (MinIO, docs: mc admin heal).
+unfilled: 'false'
 roles:
 - role:
     name: servers

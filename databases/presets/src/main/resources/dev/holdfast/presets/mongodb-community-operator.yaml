@@ -7,6 +7,8 @@ values:
 - {name: arbiters, from: [{label: statefulset.kubernetes.io/pod-name, of: {app: <app>}, find: '(-arb)-\d+$', take: Count}]}
 report:
   reporter: mongodb # the operator makes no user for monitoring
+# An empty member runs an initial sync (MongoDB manual: Resync a Member of a Self-Managed Replica Set).
+unfilled: 'false'
 roles:
 - assumed: Each member has one vote and can be elected. If memberConfig changes that, set nonVoting.
   role:

@@ -5,6 +5,8 @@ selector:
   matchLabels: {controller: mongodb-enterprise-operator}
 report:
   reporter: mongodb # the operator makes no user for monitoring
+# An empty member runs an initial sync (MongoDB manual: Resync a Member of a Self-Managed Replica Set).
+unfilled: 'false'
 roles:
 - assumed: Each StatefulSet is a replica set, with the arbiters of its name; a majority elects the primary. With an arbiter, writes wait for one member only. If they wait for a majority, add witness and quorum.acks.
   when: {volumes: [1, 2, 3]} # routers have none

@@ -56,6 +56,8 @@ report:
     key: [{secret: <ownSsl>, key: tls.key}, {secret: *ssl, key: tls.key}]
   user: [{secret: &users internal-<app.kubernetes.io/instance>-users, key: MONGODB_CLUSTER_MONITOR_USER}]
   password: [{secret: *users, key: MONGODB_CLUSTER_MONITOR_PASSWORD}]
+# An empty member runs an initial sync (MongoDB manual: Resync a Member of a Self-Managed Replica Set).
+unfilled: 'false'
 roles:
 - assumed: A majority elects the primary.
   members: not pod matches '-cfg-nv-[0-9]+$'

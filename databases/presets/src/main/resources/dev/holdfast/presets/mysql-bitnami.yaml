@@ -10,7 +10,10 @@ values:
   from:
   - {value: setReplicas, take: Most, of: &primary {app.kubernetes.io/instance: <app.kubernetes.io/instance>, app.kubernetes.io/name: <app.kubernetes.io/name>, app.kubernetes.io/component: primary}}
   - {value: pod, take: Count, of: *primary}
+- {name: dump, from: [{env: MYSQL_REPLICATION_SLAVE_DUMP}, {env: MARIADB_REPLICATION_SLAVE_DUMP}]}
 joins: component is 'secondary'
+# A primary starts empty, and without a dump a secondary replays only the remaining binary logs (Bitnami image 9.7, libmysql.sh).
+unfilled: component is 'primary' or (dump otherwise 'false') is not 'true'
 roles:
 - when: {holds: primaries above 1}
   role:

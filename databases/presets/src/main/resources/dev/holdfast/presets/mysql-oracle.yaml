@@ -6,6 +6,8 @@ selector:
 values:
 - {name: readers, from: [{label: mysql.oracle.com/read-replica, take: Count}]}
 needs: [{what: MySQL Router, like: '^(mysql)?router$', same: [mysql.oracle.com/cluster], proxy: true}]
+# The operator fills a joining member from the binary log, or else by a clone (mysql-operator: innodbcluster/cluster_controller.py).
+unfilled: 'false'
 roles:
 - role:
     name: group

@@ -4,6 +4,8 @@ each: [app.kubernetes.io/instance]
 selector:
   matchLabels: {app.kubernetes.io/name: percona-xtradb-cluster}
   matchExpressions: [{key: app.kubernetes.io/component, operator: In, values: [pxc, haproxy, proxysql]}]
+# A joining member gets a full copy from a donor (Percona XtraDB Cluster docs: State Snapshot Transfer).
+unfilled: 'false'
 roles:
 - assumed: All members hold all data, and a majority must be up.
   role:

@@ -11,6 +11,8 @@ values:
   from:
   - argument: '(?:^| )--?(js|jetstream)(?: |$)'
   - {file: 'nats(-server)?\.conf', find: '(?m)^[ \t]*"?(jetstream)\b', unset: core}
+# An empty server with its old name gets the replicated streams again (nats-io/nack, a maintainer's test in issue 64).
+unfilled: 'false'
 roles:
 - role:
     name: servers

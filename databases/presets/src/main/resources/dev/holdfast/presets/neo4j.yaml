@@ -3,7 +3,8 @@ database: Neo4j
 each: [helm.neo4j.com/neo4j.name]
 selector:
   matchLabels: {helm.neo4j.com/clustering: "true", helm.neo4j.com/pod_category: neo4j-instance}
-unfilled: 'true' # an empty server has a new id, and hosts no database until it is enabled and given one
+# A new server hosts no database until somebody enables it (Neo4j Operations Manual: Managing servers in a cluster).
+unfilled: 'true'
 roles:
 - role:
     name: primaries

@@ -9,6 +9,8 @@ doubts:
 - {when: health is 'unknown', because: its operator does not know its health}
 - {when: health is 'red', because: "its health is red, so some shards have no copy now"}
 - {when: health is 'yellow' and members above 1, because: "its health is yellow, so some shards have no replica now"}
+# A replica is filled from its primary shard by itself (OpenSearch, docs: Recovery API).
+unfilled: 'false'
 roles:
 - assumed: A majority of the cluster managers elects the leader.
   role:

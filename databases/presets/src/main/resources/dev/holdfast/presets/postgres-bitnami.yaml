@@ -11,6 +11,8 @@ values:
   - {value: setReplicas, take: Most, of: &primary {app.kubernetes.io/instance: <app.kubernetes.io/instance>, app.kubernetes.io/name: <app.kubernetes.io/name>, app.kubernetes.io/component: primary}}
   - {value: pod, take: Count, of: *primary}
 joins: component is 'read'
+# A primary runs initdb, and a replica starts from a base backup (Bitnami image, libpostgresql.sh).
+unfilled: component is 'primary'
 roles:
 - when: {holds: primaries above 1}
   role:

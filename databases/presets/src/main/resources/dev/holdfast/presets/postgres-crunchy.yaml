@@ -60,6 +60,8 @@ pools:
     postgres-operator.crunchydata.com/data: postgres
     postgres-operator.crunchydata.com/instance-set: <set otherwise '00'>
 promotion: {primary: "roleLabel matches '^(master|primary)$'", failsafe: failsafe}
+# Patroni makes an empty member a new replica of the existing cluster (Patroni docs: Replica imaging and bootstrap).
+unfilled: 'false'
 roles:
 - role:
     name: postgres

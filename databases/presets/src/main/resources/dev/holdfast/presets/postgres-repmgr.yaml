@@ -7,6 +7,8 @@ selector:
 values:
 - {name: synchronous, from: [{env: POSTGRESQL_NUM_SYNCHRONOUS_REPLICAS, is: '\d{1,3}'}]}
 needs: [{what: Pgpool, like: pgpool, same: [app.kubernetes.io/instance], proxy: true}]
+# A member that finds another primary clones it before it starts (bitnami/containers: postgresql-repmgr, librepmgr.sh).
+unfilled: 'false'
 roles:
 - assumed: repmgr promotes a standby that sees more than half of the standbys and witnesses. Pgpool starts again on another node.
   role:

@@ -40,6 +40,8 @@ report:
   reporter: patroni
   port: "8009" # 8008 is Envoy's, which is off by default
 promotion: {primary: "roleLabel matches '^(master|primary)$'", failsafe: failsafe}
+# Patroni makes an empty member a new replica of the existing cluster (Patroni docs: Replica imaging and bootstrap).
+unfilled: 'false'
 roles:
 - role:
     name: postgres

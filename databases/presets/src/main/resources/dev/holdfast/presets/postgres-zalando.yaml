@@ -45,6 +45,8 @@ budgets:
 report:
   reporter: patroni
 promotion: {when: ownEtcd is unknown, primary: "roleLabel matches '^(master|primary)$'", failsafe: failsafe}
+# Patroni makes an empty member a new replica of the existing cluster (Patroni docs: Replica imaging and bootstrap).
+unfilled: 'false'
 roles:
 - role:
     name: postgres

@@ -51,6 +51,8 @@ pools:
   selector: {cnpg.io/cluster: <cluster>, cnpg.io/podRole: instance}
   labels: {cnpg.io/instanceName: <cluster>}
 promotion: {primary: instanceRole is 'primary', isolationCheck: isolationCheck is 'true', operator: cloudnative-pg}
+# An instance without its claim is cloned anew from the primary (CloudNativePG docs/src/failure_modes.md).
+unfilled: 'false'
 roles:
 - role:
     name: postgres

@@ -3,7 +3,11 @@ database: Prometheus (Prometheus Operator)
 each: [operator.prometheus.io/name]
 selector:
   matchLabels: {app.kubernetes.io/name: prometheus}
-unfilled: 'true' # each replica has only what it has scraped itself
+values:
+- {name: keeps, from: [{argument: '--storage\.tsdb\.retention(?:\.time)?[= ](\S+)'}]}
+# Nothing replicates the local storage, so each replica has only what it has scraped (Prometheus docs/storage.md).
+unfilled: 'true'
+retention: keeps
 roles:
 - role:
     name: shards

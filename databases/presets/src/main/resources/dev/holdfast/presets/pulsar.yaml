@@ -21,6 +21,8 @@ values:
 # To recover a ledger, a broker must reach one bookie of every possible ack quorum.
 - name: answers
   from: [{value: (copies - acks + 1) otherwise 1}]
+# An empty bookie cannot start (bookkeeper, LegacyCookieValidation.java), but without claims it is reset (chart, _bookkeeper.tpl).
+unfilled: volumes is 0 and pod matches 'bookie'
 roles:
 - assumed: All servers vote.
   role:

@@ -4,7 +4,8 @@ each: [app.kubernetes.io/instance]
 selector:
   matchLabels: {app.kubernetes.io/name: qdrant}
 match: {owner: StatefulSet}
-unfilled: 'true' # shards reach a new peer only when somebody replicates them
+# Shards reach a new peer only when somebody replicates them (Qdrant docs: Node Failure Recovery).
+unfilled: 'true'
 roles:
 - role:
     name: peers

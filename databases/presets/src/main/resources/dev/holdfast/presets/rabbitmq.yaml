@@ -4,6 +4,8 @@ each: [app.kubernetes.io/instance]
 selector:
   matchLabels: {app.kubernetes.io/name: rabbitmq}
 match: {owner: StatefulSet}
+# A new name gets no queues, and since 4.1 an empty pod 0 forms its own cluster (RabbitMQ docs: cluster-formation.md).
+unfilled: 'true'
 roles:
 - role:
     name: servers

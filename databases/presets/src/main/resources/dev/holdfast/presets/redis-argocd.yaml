@@ -4,6 +4,8 @@ each: []
 selector:
   matchLabels: {app.kubernetes.io/name: argocd-redis-ha}
 match: {owner: StatefulSet}
+# It is the chart redis-ha, whose pods start as replicas of the master (argo-cd: redis-ha/chart/requirements.yaml; redis-ha: _configs.tpl).
+unfilled: 'false'
 roles:
 - assumed: A failover needs a majority of the Sentinels, as in Argo CD's manifest.
   role:

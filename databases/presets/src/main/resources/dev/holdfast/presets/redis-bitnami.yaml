@@ -13,6 +13,8 @@ values:
   - {value: setReplicas, take: Most, of: &primary {app.kubernetes.io/instance: <app.kubernetes.io/instance>, app.kubernetes.io/name: <app.kubernetes.io/name>, app.kubernetes.io/component: primary}}
   - {value: pod, take: Count, of: *primary}
 joins: component is 'replica'
+# A replica gets a full copy, but an empty master stays empty and empties its replicas (Redis docs: Redis replication).
+unfilled: component is not 'replica'
 roles:
 - when: {holds: primaries above 1}
   role:

@@ -12,6 +12,8 @@ values:
   - {env: VALKEY_CLUSTER_REPLICAS, is: '\d{1,2}'}
 # A cluster has at least 3 masters.
 - {name: copies, from: [{value: (replicas otherwise 1) + 1 up to (members / 3 at least 1)}]}
+# An empty pod has a new id, and somebody must join it to the cluster (bitnami/charts: redis-cluster/README.md, issue 12901).
+unfilled: 'true'
 roles:
 - role:
     name: shards

@@ -10,6 +10,8 @@ values:
 - {name: extra, from: [{value: setReplicas otherwise (ordinal + 1) - leaders, take: Most, of: {redis_setup_type: cluster, role: follower}}]}
 - {name: shard, mark: true, from: [{when: extra above 0, value: ordinal mod leaders}]}
 - {name: redis, mark: true, from: [{when: extra above 0, value: cluster}]}
+# An empty pod is Ready on a PING, and only former followers are made replicas again (redis-operator: internal/k8sutils/redis.go).
+unfilled: 'true'
 roles:
 - assumed: The followers are dealt to the leaders in turn, and one takes over when its leader fails. The last writes can be lost then.
   when: {holds: extra above 0}

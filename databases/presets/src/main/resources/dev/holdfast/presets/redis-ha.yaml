@@ -8,6 +8,8 @@ values:
 - {name: quorum, from: [{file: 'init\.sh', find: '(?m)^[ \t]*QUORUM="(\d{1,3})"'}]}
 - {name: replicas, from: [{file: 'redis\.conf', find: '(?m)^[ \t]*min-(?:replicas|slaves)-to-write (\d{1,3})\b'}]}
 - {name: needed, from: [{value: ((majority of members) at least (quorum otherwise 1) at least (replicas otherwise 0) + 1) up to members}]}
+# A pod starts as a replica of the Sentinels' master, after a failover if needed (DandyDeveloper/charts: redis-ha/templates/_configs.tpl).
+unfilled: 'false'
 roles:
 - role:
     name: redis

@@ -10,6 +10,8 @@ values:
 - {name: watched, from: [{value: pod, take: All, find: *stem, of: {redis_setup_type: sentinel}}]}
 - {name: quorum, from: [{env: QUORUM, is: '[1-9][0-9]{0,2}', take: Most}]}
 - {name: needed, from: [{value: ((majority of members) at least (quorum otherwise 1)) up to members}]}
+# The operator makes a new server a replica of the master (OT-CONTAINER-KIT/redis-operator: redisreplication_controller.go).
+unfilled: 'false'
 roles:
 - role:
     name: servers

@@ -16,6 +16,8 @@ values:
 - {name: replicas, from: [{file: '(redis|valkey|master|primary|replica)\.conf', find: '(?m)^[ \t]*min-(?:replicas|slaves)-to-write (\d{1,3})\b', take: Most}]}
 - {name: needed, from: [{value: ((majority of members) at least (quorum otherwise 1) at least (replicas otherwise 0) + 1) up to members}]}
 joins: 'true'
+# A pod asks the Sentinels for the master and starts as its replica (bitnami/charts: redis/templates/scripts-configmap.yaml).
+unfilled: 'false'
 roles:
 - role:
     name: redis

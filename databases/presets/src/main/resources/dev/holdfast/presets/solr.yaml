@@ -6,7 +6,8 @@ selector:
 values:
 - name: zookeeper
   from: [{env: ZK_HOST}, {env: SOLR_ZK_HOSTS}]
-unfilled: 'true' # a replica that has lost its core must be added again
+# Replicas on a lost disk stay down until somebody deletes them and adds new ones (apache/solr-operator issue 787).
+unfilled: 'true'
 roles:
 - role:
     name: nodes

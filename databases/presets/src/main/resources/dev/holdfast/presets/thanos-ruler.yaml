@@ -3,7 +3,11 @@ database: Thanos Ruler (Prometheus Operator)
 each: [thanos-ruler]
 selector:
   matchLabels: {app.kubernetes.io/name: thanos-ruler}
-unfilled: 'true' # each replica has only what it has evaluated itself
+values:
+- {name: keeps, from: [{argument: '--tsdb\.retention[= ](\S+)'}]}
+# Each replica writes only its own results to its disk (Thanos docs/components/rule.md).
+unfilled: 'true'
+retention: keeps
 roles:
 - role:
     name: rulers

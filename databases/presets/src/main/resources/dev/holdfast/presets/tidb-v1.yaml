@@ -7,6 +7,8 @@ resource: {group: pingcap.com, kind: TidbCluster, plural: tidbclusters, name: <a
 values:
 - {name: component, from: [{label: app.kubernetes.io/component}]}
 unneeded: component is one of 'tidb,tiproxy,ticdc,tiflash' # they keep logs, or copies of what TiKV has
+# An empty PD (pd, server/join/join.go) or TiKV (tidb-operator, issues 385 and 402) is refused until the old member is removed.
+unfilled: 'false'
 roles:
 - assumed: A majority elects the leader.
   role:

@@ -16,6 +16,8 @@ pools:
   replicas: count
   selector: {pingcap.com/cluster: <cluster>, pingcap.com/component: tikv, pingcap.com/group: <group>}
   labels: *managed
+# An empty PD (pd, server/join/join.go) or TiKV (tidb-operator, issues 385 and 402) is refused until the old member is removed.
+unfilled: 'false'
 roles:
 - assumed: A majority elects the leader.
   role:

@@ -12,6 +12,8 @@ values:
   - {argument: ' server -(dev)\b'}
 - {name: consul, from: [{file: *file, find: 'storage[ \t]+"consul"[^}]{0,400}?address[ \t]*=[ \t]*"(?!HOST_IP)([^"]{1,253})"'}]}
 - {name: sealed, from: [{label: vault-sealed}, {label: openbao-sealed}]}
+# With Raft, a server is Ready once unsealed (vault-helm, server-statefulset.yaml), and gets a snapshot (hashicorp/raft, replication.go).
+unfilled: storage is one of 'file,inmem,dev'
 roles:
 - role:
     name: servers

@@ -11,7 +11,11 @@ values:
     unset: 1
   - {argument: *flag, of: {app.kubernetes.io/instance: <app.kubernetes.io/instance>, app: vminsert}, unset: 1}
   - {argument: *flag, of: {app.kubernetes.io/instance: <app.kubernetes.io/instance>, app.kubernetes.io/name: vminsert}, unset: 1}
-unfilled: 'true' # vminsert replicates when it writes, and nothing copies later
+- {name: months, from: [{argument: '-retentionPeriod[= ](\d+)M?(?: |$)'}]}
+- {name: keeps, from: [{argument: '-retentionPeriod[= ](\d+[hdwy])(?: |$)'}, {value: months * 31}]}
+# vmstorage nodes never talk to each other, so none fills another (VictoriaMetrics docs: Cluster-VictoriaMetrics.md, Architecture overview).
+unfilled: 'true'
+retention: keeps
 roles:
 - role:
     name: vmstorage

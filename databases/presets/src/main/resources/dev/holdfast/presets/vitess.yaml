@@ -4,7 +4,10 @@ each: [planetscale.com/cluster]
 values:
 - {name: component, from: [{label: planetscale.com/component}]}
 - {name: type, from: [{label: planetscale.com/tablet-type}]}
+- {name: restores, from: [{argument: '--restore[-_]from[-_]backup=(true)'}]}
 unneeded: type is 'rdonly' or component is 'vtbackup' # they acknowledge no write, and never take over
+# Only a backup fills a new tablet, and only spec.backup sets the argument (vitess-operator, pkg/operator/vttablet/backup.go).
+unfilled: component is 'vttablet' and restores is unknown
 roles:
 - assumed: A write waits for a second tablet (semi_sync), and so most tablets of a shard must be up. If durability is none, set quorum One.
   role:

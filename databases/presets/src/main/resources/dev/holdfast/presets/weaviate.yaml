@@ -7,7 +7,8 @@ match: {owner: StatefulSet}
 values:
 - name: voters
   from: [{env: RAFT_BOOTSTRAP_EXPECT, is: '[1-9][0-9]?'}]
-unfilled: 'true' # asynchronous replication is a setting of each collection
+# Background repair is a setting of each collection, and off by default before 1.38 (Weaviate docs: Async Replication).
+unfilled: 'true'
 roles:
 - role:
     name: nodes

@@ -6,6 +6,8 @@ selector:
 match: {when: part matches '^yb-(master|tserver)$'}
 values:
 - {name: part, from: [{label: app}, {label: app.kubernetes.io/name}]}
+# A master must be added by hand (docs: Replace a failed YB-Master); tablets refill (docs: Recover failed YB-TServer and YB-Master).
+unfilled: part is 'yb-master'
 roles:
 - members: part is 'yb-master'
   role:

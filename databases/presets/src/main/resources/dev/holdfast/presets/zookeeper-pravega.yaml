@@ -3,6 +3,8 @@ database: ZooKeeper (Pravega's operator)
 each: [app]
 selector:
   matchLabels: {kind: ZookeeperMember}
+# An empty server registers again (zookeeper-operator, zookeeperStart.sh) and gets a snapshot (zookeeper, zookeeperInternals.md).
+unfilled: 'false'
 roles:
 - assumed: All servers vote. A majority elects the leader.
   role:

@@ -4,6 +4,8 @@ each: [app.kubernetes.io/instance]
 selector:
   matchLabels: {app.kubernetes.io/name: zookeeper}
 match: {owner: StatefulSet}
+# The leader sends a follower what it lacks, or a whole snapshot (zookeeper, zookeeperInternals.md).
+unfilled: 'false'
 roles:
 - assumed: There are no other servers. A majority elects the leader.
   role:

@@ -10,6 +10,7 @@ import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Role;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.format.InvalidPresetException;
+import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.testkit.SmallCluster;
 import java.io.IOException;
@@ -65,6 +66,30 @@ final class OwnPresetTest {
         assertThat(databases.known()).containsOnlyKeys("db/own-db");
         assertThat(results(databases.view(), policies(databases.view()).getFirst()))
                 .containsOnlyKeys("etcd");
+    }
+
+    @Test
+    void eachBuiltInDatabaseSaysWhetherItResyncsAnEmptyMember() {
+        assertThat(Presets.builtIn())
+                .filteredOn(preset -> !preset.roles().isEmpty() && preset.unfilled().isEmpty())
+                .map(Preset::name)
+                .isEmpty();
+    }
+
+    @Test
+    void aPresetThatReplacesTheValuesOfItsBaseStillLoads(@TempDir Path folder) throws IOException {
+        Path file =
+                Files.writeString(
+                        folder.resolve("own.yaml"), "{name: own, basedOn: prometheus, values: []}");
+        Path other =
+                Files.writeString(
+                        folder.resolve("other.yaml"),
+                        "{name: other, basedOn: vitess, unneeded: 'false', values: []}");
+
+        List<Preset> presets = Presets.with(List.of(file, other));
+
+        assertThat(presets.getFirst().retention()).isEmpty();
+        assertThat(presets.get(1).unfilled().map(Object::toString)).contains("true");
     }
 
     @Test

@@ -405,6 +405,10 @@ public interface Remedy {
 
     /** A person may let a pod go although its policy refuses. The date is GNU's. */
     record Exempt(String namespace, String pod) implements Remedy {
+        static final String FOR_AN_HOUR =
+                " --overwrite %s=$(date -u -d '+1 hour' +%%FT%%TZ) %s=REASON"
+                        .formatted(WellKnown.MAY_GO_UNTIL, WellKnown.MAY_GO_BECAUSE);
+
         @Override
         public String action() {
             return "if you accept the outage, let " + pod + " go for the next hour";
@@ -412,10 +416,7 @@ public interface Remedy {
 
         @Override
         public Optional<String> command() {
-            return Optional.of(
-                    Kubectl.of(namespace, "annotate", "pod", pod)
-                            + " --overwrite %s=$(date -u -d '+1 hour' +%%FT%%TZ) %s=REASON"
-                                    .formatted(WellKnown.MAY_GO_UNTIL, WellKnown.MAY_GO_BECAUSE));
+            return Optional.of(Kubectl.of(namespace, "annotate", "pod", pod) + FOR_AN_HOUR);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.holdfast.reason;
 import dev.holdfast.policy.WellKnown;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** How a person accepts what a refusal prevents. */
 public interface RiskRemedy extends Remedy {
@@ -63,6 +64,33 @@ public interface RiskRemedy extends Remedy {
         @Override
         public Optional<String> command() {
             return Optional.of(Kubectl.annotate(namespace, object, WellKnown.DATA + "=none"));
+        }
+    }
+
+    /**
+     * An update with the strategy {@code Recreate} deletes all copies of some data. The date is
+     * GNU's.
+     */
+    record RecreateEmpty(String namespace, List<String> pods) implements RiskRemedy {
+        @Override
+        public String action() {
+            return "if all data of these pods may be lost, allow their deletion for the next hour";
+        }
+
+        @Override
+        public Optional<String> command() {
+            return Optional.of(
+                    ShellCommand.of(
+                                    Stream.concat(
+                                                    Stream.of(
+                                                            "kubectl",
+                                                            "-n",
+                                                            namespace,
+                                                            "annotate",
+                                                            "pod"),
+                                                    pods.stream())
+                                            .toArray(String[]::new))
+                            + Remedy.Exempt.FOR_AN_HOUR);
         }
     }
 

@@ -2,9 +2,11 @@ package dev.holdfast.replica;
 
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.HostPathVolume;
 import dev.holdfast.view.PodState;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Tells which data a pod keeps in hostPath volumes. That data is lost with the disks of its node,
@@ -20,12 +22,34 @@ public final class HostData {
      *     workloads
      */
     public static List<String> of(ClusterView view, PodState pod) {
-        List<String> paths = pod.needs().hostPaths();
-        return paths.isEmpty()
-                        || isStoredOutside(view, pod)
-                        || view.facts(pod.namespace()).disks().withoutData().contains(pod.name())
-                ? List.of()
-                : paths;
+        return HostPathVolume.paths(volumesOf(view, pod));
+    }
+
+    /** Returns the volumes whose paths {@link #of} returns. */
+    public static List<HostPathVolume> volumesOf(ClusterView view, PodState pod) {
+        if (pod.needs().hostVolumes().isEmpty() || isStoredOutside(view, pod)) {
+            return List.of();
+        }
+        Set<String> withoutData = withoutData(view, pod);
+        return pod.needs().hostVolumes().stream()
+                .filter(volume -> volume.hasData() && !withoutData.contains(volume.path()))
+                .toList();
+    }
+
+    /**
+     * Returns the further hostPaths that another node may lack: devices, sockets, directories that
+     * the pod only reads, and the hostPaths of an operator's pod.
+     */
+    public static List<HostPathVolume> neededBy(ClusterView view, PodState pod) {
+        Set<String> withoutData = withoutData(view, pod);
+        return pod.needs().hostVolumes().stream()
+                .filter(volume -> !volume.hasData() && !withoutData.contains(volume.path()))
+                .filter(volume -> volume.isDevice() || !isStoredOutside(view, pod))
+                .toList();
+    }
+
+    private static Set<String> withoutData(ClusterView view, PodState pod) {
+        return view.facts(pod.namespace()).disks().withoutData().getOrDefault(pod.name(), Set.of());
     }
 
     /** Whether {@link WellKnown#STORED} declares a pod's hostPaths to be network storage. */

@@ -1,5 +1,6 @@
 package dev.holdfast.view;
 
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -9,26 +10,29 @@ import java.util.Set;
  * @param unfilledPods the members whose database does not copy older data to an empty disk, such as
  *     the replicas of Prometheus
  * @param unfilledClaims the claims of those members, which outlive their pods
+ * @param retention by pod, after how many seconds its database deletes data
  * @param storedOutside the pods whose hostPaths are declared to be network storage
- * @param withoutData the pods whose hostPaths hold no data that matters, such as those of agents
+ * @param withoutData by pod, the hostPaths that hold no data that matters, such as logs
  * @param acceptedLoss the pods and workloads that {@code --accept-data-loss} names
  */
 public record DiskFacts(
         Set<String> unfilledPods,
         Set<String> unfilledClaims,
+        Map<String, Long> retention,
         Set<String> storedOutside,
-        Set<String> withoutData,
+        Map<String, Set<String>> withoutData,
         Set<String> acceptedLoss) {
 
     /** Nothing is said about any disk. */
     public static final DiskFacts NONE =
-            new DiskFacts(Set.of(), Set.of(), Set.of(), Set.of(), Set.of());
+            new DiskFacts(Set.of(), Set.of(), Map.of(), Set.of(), Map.of(), Set.of());
 
     public DiskFacts {
         unfilledPods = Set.copyOf(unfilledPods);
         unfilledClaims = Set.copyOf(unfilledClaims);
         storedOutside = Set.copyOf(storedOutside);
-        withoutData = Set.copyOf(withoutData);
+        retention = Map.copyOf(retention);
+        withoutData = Map.copyOf(withoutData);
         acceptedLoss = Set.copyOf(acceptedLoss);
     }
 }

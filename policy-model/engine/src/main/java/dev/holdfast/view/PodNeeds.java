@@ -18,8 +18,8 @@ import java.util.Set;
  * @param mayPreempt whether the pod may take the room of others
  * @param spread its topologySpreadConstraints with DoNotSchedule; empty unless all could be read
  * @param storesOnNode whether it has no claim, and writes to a hostPath that can hold data
- * @param hostPaths the directories of its node to which it may write data, with claims or without.
- *     The system's directories and the hostPaths of agents are left out
+ * @param hostVolumes its hostPath volumes, with claims or without. The system's directories and the
+ *     hostPaths of agents are left out
  * @param storesInPod whether it has no claim, and a volume that is deleted with it: an emptyDir
  * @param emptyDir whether it has one, with claims or without
  * @param priority what it may preempt, and what may preempt it
@@ -33,7 +33,7 @@ public record PodNeeds(
         boolean mayPreempt,
         List<Spread> spread,
         boolean storesOnNode,
-        List<String> hostPaths,
+        List<HostPathVolume> hostVolumes,
         boolean storesInPod,
         boolean emptyDir,
         Priority priority,
@@ -74,7 +74,7 @@ public record PodNeeds(
         antiAffinity = List.copyOf(antiAffinity);
         notModelled = List.copyOf(notModelled);
         spread = List.copyOf(spread);
-        hostPaths = List.copyOf(hostPaths);
+        hostVolumes = List.copyOf(hostVolumes);
         affinity = List.copyOf(affinity);
         hostPorts = Set.copyOf(hostPorts);
     }
@@ -110,7 +110,7 @@ public record PodNeeds(
                 mayPreempt,
                 spread,
                 storesOnNode,
-                hostPaths,
+                hostVolumes,
                 storesInPod,
                 emptyDir,
                 priority,
@@ -128,7 +128,7 @@ public record PodNeeds(
                 preempting,
                 spread,
                 storesOnNode,
-                hostPaths,
+                hostVolumes,
                 storesInPod,
                 emptyDir,
                 other,
@@ -137,8 +137,16 @@ public record PodNeeds(
                 resources);
     }
 
-    /** Returns these needs with other {@link #hostPaths}. */
-    public PodNeeds withHostPaths(List<String> paths) {
+    /** Returns the directories of its node to which the pod may write data. */
+    public List<String> hostPaths() {
+        return hostVolumes.isEmpty()
+                ? List.of()
+                : HostPathVolume.paths(
+                        hostVolumes.stream().filter(HostPathVolume::hasData).toList());
+    }
+
+    /** Returns these needs with other {@link #hostVolumes}. */
+    public PodNeeds withHostVolumes(List<HostPathVolume> volumes) {
         return new PodNeeds(
                 requests,
                 antiAffinity,
@@ -146,7 +154,7 @@ public record PodNeeds(
                 mayPreempt,
                 spread,
                 storesOnNode,
-                paths,
+                volumes,
                 storesInPod,
                 emptyDir,
                 priority,
@@ -164,7 +172,7 @@ public record PodNeeds(
                 mayPreempt,
                 constraints,
                 storesOnNode,
-                hostPaths,
+                hostVolumes,
                 storesInPod,
                 emptyDir,
                 priority,

@@ -52,6 +52,11 @@ public record Software(
 
         /** The image without its tag and digest. */
         public String repository() {
+            return repositoryOf(image);
+        }
+
+        /** Returns an image without its tag and digest. */
+        public static String repositoryOf(String image) {
             int digest = image.indexOf('@');
             String name = digest < 0 ? image : image.substring(0, digest);
             int tag = name.lastIndexOf(':');

@@ -463,6 +463,11 @@ public record VolumeState(
              * The copy is taken for current because its volume seems new. That is no proof of data.
              */
             PRESUMED,
+            /**
+             * The copy looks current, but the storage system misses a copy and does not say which.
+             * That is no proof of data.
+             */
+            DISPUTED,
             /** The host has no data. At best it is a tie-breaker. */
             DISKLESS,
             /** The copy may have writes that no other copy has, as after a split brain. */

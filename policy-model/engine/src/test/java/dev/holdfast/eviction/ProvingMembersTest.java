@@ -99,7 +99,9 @@ final class ProvingMembersTest extends SixNodes {
     void readyMembersWithOldVolumesAreNamed() {
         assertProvenBy("ns/db-1", "ns/db-2");
         assertThat(clearance())
-                .contains(new ReplacedCopy.OtherMembers(List.of("ns/db-1", "ns/db-2"), false));
+                .contains(
+                        new ReplacedCopy.OtherMembers(
+                                List.of("ns/db-1", "ns/db-2"), false, List.of()));
     }
 
     @ParameterizedTest
@@ -196,7 +198,9 @@ final class ProvingMembersTest extends SixNodes {
                         .formatted(NOW));
         assertProvenBy("ns/db-1", "ns/db-2");
         assertThat(clearance())
-                .contains(new ReplacedCopy.OtherMembers(List.of("ns/db-1", "ns/db-2"), true));
+                .contains(
+                        new ReplacedCopy.OtherMembers(
+                                List.of("ns/db-1", "ns/db-2"), true, List.of()));
     }
 
     @Test
@@ -220,8 +224,9 @@ final class ProvingMembersTest extends SixNodes {
                                 new DiskFacts(
                                         Set.of("db-0", "db-1", "db-2"),
                                         Set.of(),
+                                        Map.of(),
                                         Set.of(),
-                                        Set.of(),
+                                        Map.of(),
                                         Set.of()))));
         OTHERS.forEach(member -> createClaim(member, now - 50 * day));
         createClaim("db-0", now - 51 * day);

@@ -233,7 +233,7 @@ public final class SchedulerConfigCommand implements Callable<Integer> {
         return """
         # Start with:
         #   kube-scheduler --config=THIS_FILE
-        # From 1.33 to 1.37, add --feature-gates=SchedulerPopFromBackoffQ=false. A version that lacks the gate does not start.
+        # From 1.33 to 1.38, add --feature-gates=SchedulerPopFromBackoffQ=false. A version that lacks the gate does not start.
         # Without it, pods that start elsewhere wake every refused member at once: 20 refused members and 150
         # other pods were seen to make 1,545 filter calls, with it 40.
         # Its identity needs the ClusterRoles system:kube-scheduler and system:volume-scheduler, the Role

@@ -122,7 +122,7 @@ final class GuardService implements AutoCloseable {
                 new WorkloadWebhooks(
                         calls,
                         guard,
-                        new Restarts(guard, current, owners),
+                        new Restarts(guard, current, owners, events::recordRecreation),
                         new ScaleDowns(current, owners),
                         configuration
                                 .admission()

@@ -52,7 +52,7 @@ public final class ReviewFuzz {
             new WorkloadWebhooks(
                     CALLS,
                     GUARD,
-                    new Restarts(GUARD, silentServer(), (MemberOwners) silentServer()),
+                    new Restarts(GUARD, silentServer(), (MemberOwners) silentServer(), _ -> {}),
                     new ScaleDowns(silentServer(), (MemberOwners) silentServer()),
                     Set.of(),
                     () -> Cluster.NOW);

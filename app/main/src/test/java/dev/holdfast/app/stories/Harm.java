@@ -21,6 +21,11 @@ final class Harm extends AssertionError {
         KEEPS_LAST_WRITE,
         /** Nodes with local disks may be replaced only if a disk that stays has the last write. */
         REPLACE_KEEPS_DATA,
+        /**
+         * A node that may be drained may also be replaced, if old and healthy members keep its
+         * data.
+         */
+        SPARE_DISK_MAY_GO,
         /** A move deletes a member's local disk only if a disk that stays has the last write. */
         MOVE_KEEPS_DATA,
         /** An enforced member gets no node without the driver of its volume. */

@@ -8,9 +8,11 @@ import dev.holdfast.app.stories.Harm.Promise;
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.move.check.MoveDecision;
 import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.view.Change;
+import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import java.time.Duration;
@@ -21,9 +23,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
@@ -56,7 +60,13 @@ final class LastWrites {
                     "solr-bitnami",
                     "qdrant",
                     "neo4j",
-                    "weaviate");
+                    "weaviate",
+                    "clickhouse",
+                    "redpanda",
+                    "rabbitmq",
+                    "rabbitmq-operator",
+                    "redis-cluster",
+                    "redis-cluster-bitnami");
 
     private static final String HOST_PATH = "hostPath";
 
@@ -239,11 +249,11 @@ final class LastWrites {
                 && requireNonNull(world.view().boundClaim(disk.volume)).created() < dayAgo;
     }
 
-    /** Asks only the questions to which a yes would do harm. */
+    /** Asks only the questions to which a yes would do harm, or a no would be needless. */
     private void check() throws Unanswerable {
         Questions questions = world.questions(world.view());
         for (PodState pod : world.pods()) {
-            List<Group> lost = lostWith(diskOf(pod)::contains);
+            List<Group> lost = lostWith(diskOf(pod)::contains, true);
             if (!lost.isEmpty()) {
                 world.check(
                         !mayBeEmptied(questions, pod),
@@ -254,7 +264,7 @@ final class LastWrites {
             }
         }
         for (List<String> nodes : waves()) {
-            List<Group> lost = lostWith(disk -> nodes.contains(disk.node));
+            List<Group> lost = lostWith(disk -> nodes.contains(disk.node), true);
             if (!lost.isEmpty()) {
                 world.check(
                         !questions.drain(nodes, true).answer().allowed(),
@@ -262,8 +272,72 @@ final class LastWrites {
                         "%s may be replaced, and no disk that stays has the last write of %s",
                         nodes,
                         lost);
+            } else if (!world.excused
+                    && !lostWith(disk -> nodes.contains(disk.node), false).isEmpty()) {
+                world.excused = questions.drain(nodes, true).answer().allowed();
             }
         }
+        if (isHealthyAndOld(questions)) {
+            checkSpareNodes(questions);
+        }
+    }
+
+    private void checkSpareNodes(Questions questions) throws Unanswerable {
+        for (String node :
+                world.pods().stream().flatMap(pod -> pod.node().stream()).distinct().toList()) {
+            if (isSpare(node) && questions.drain(List.of(node), false).answer().allowed()) {
+                EvictionAnswer answer = questions.drain(List.of(node), true).answer();
+                world.check(
+                        answer.allowed(),
+                        Promise.SPARE_DISK_MAY_GO,
+                        "%s must stay: %s",
+                        node,
+                        answer.reasons());
+            }
+        }
+    }
+
+    /**
+     * Whether the disks that members use on other nodes keep all data. A left hostPath is unseen.
+     */
+    private boolean isSpare(String node) {
+        Set<Disk> inUse =
+                world.pods().stream()
+                        .flatMap(pod -> diskOf(pod).stream())
+                        .filter(disk -> !disk.node.equals(node))
+                        .collect(Collectors.toSet());
+        return groups().stream().allMatch(group -> keeps(group, holders(group), inUse::contains));
+    }
+
+    /**
+     * Whether each member is Ready on a disk that has the last write, and has had it for a day. A
+     * database that fills nobody needs disks of one age.
+     */
+    private boolean isHealthyAndOld(Questions questions) {
+        long dayAgo = world.now().minus(Duration.ofDays(1)).getEpochSecond();
+        List<Disk> disks = world.pods().stream().flatMap(pod -> diskOf(pod).stream()).toList();
+        LongSummaryStatistics starts = disks.stream().mapToLong(this::startOf).summaryStatistics();
+        return world.pods().stream().allMatch(pod -> pod.ready() && diskOf(pod).size() == 1)
+                && disks.stream().allMatch(this::stays)
+                && world.view().claims(NAMESPACE).stream().noneMatch(ClaimState::deleted)
+                && groups().stream()
+                        .allMatch(group ->
+                                group.members.stream()
+                                        .allMatch(member ->
+                                                holders(group).stream()
+                                                        .anyMatch(disk ->
+                                                                disk.member.equals(member))))
+                && starts.getMax() < dayAgo
+                && (questions.databases().view().facts(NAMESPACE).disks().unfilledPods().isEmpty()
+                        || starts.getMax() == starts.getMin());
+    }
+
+    private long startOf(Disk disk) {
+        return Math.max(
+                created.get(disk).getEpochSecond(),
+                hasHostPaths()
+                        ? requireNonNull(world.view().pod(NAMESPACE, disk.member)).created()
+                        : requireNonNull(world.view().boundClaim(disk.volume)).created());
     }
 
     /** Each node alone, each zone, and all nodes that have a last write. */
@@ -295,13 +369,21 @@ final class LastWrites {
                 && (hasHostPaths() ? go.way() != MoveDecision.Way.WAIT : !go.claims().isEmpty());
     }
 
-    /** The groups that keep their last write with some disks, and lose it without them. */
-    private List<Group> lostWith(Predicate<Disk> destroyed) {
+    /**
+     * The groups that keep their last write with some disks, and lose it without them.
+     *
+     * @param excusing whether to leave out what Kubernetes does not show
+     */
+    private List<Group> lostWith(Predicate<Disk> destroyed, boolean excusing) {
         List<Group> lost = new ArrayList<>();
         for (Group group : groups()) {
             Set<Disk> seeming = new HashSet<>(holders(group));
-            created.keySet().stream().filter(this::isOfLateStarter).forEach(seeming::add);
-            if (holders(group).stream().filter(destroyed).anyMatch(this::isShown)
+            created.keySet().stream()
+                    .filter(disk -> excusing && isOfLateStarter(disk))
+                    .forEach(seeming::add);
+            if (holders(group).stream()
+                            .filter(destroyed)
+                            .anyMatch(disk -> !excusing || isShown(disk))
                     && keeps(group, holders(group), disk -> stays(disk) || destroyed.test(disk))
                     && !keeps(group, seeming, disk -> stays(disk) && !destroyed.test(disk))) {
                 lost.add(group);

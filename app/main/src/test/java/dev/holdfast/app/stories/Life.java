@@ -458,7 +458,7 @@ final class Life {
     }
 
     private void roll(StatefulSetState set) throws IOException {
-        Restarts restarts = new Restarts(world.guard, world.api, world.api);
+        Restarts restarts = new Restarts(world.guard, world.api, world.api, _ -> {});
         for (int i = set.replicas() - 1; i >= 0; i--) {
             PodState pod = world.view().pod(NAMESPACE, set.pod(i).name());
             if (pod == null

@@ -120,7 +120,14 @@ record Scheduler(World world) {
                             }));
             world.put(new Change.ClaimPut(claim(pod).boundTo(name)));
         }
-        world.put(new Change.PodPut(pod.with(fields -> fields.node = Optional.of(node.name()))));
+        world.put(
+                new Change.PodPut(
+                        pod.with(fields -> {
+                            fields.node = Optional.of(node.name());
+                            fields.scheduled =
+                                    pod.scheduled()
+                                            .bound(pod.created(), world.now().getEpochSecond());
+                        })));
     }
 
     private VolumeState tiedTo(String name, String key, NodeState node) {

@@ -2,7 +2,6 @@ package dev.holdfast.app.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +18,6 @@ final class StoriesIT {
     @Test
     void noStoryLosesAWriteOnLocalDisks() {
         long stories = Long.getLong("holdfast.stories", 3000);
-        assertThat(Findings.ofFailures(LongStream.range(Story.WIPED, Story.WIPED + stories)))
-                .isEmpty();
+        assertThat(Findings.ofLocalDisks(stories, 0.43, 0.001)).isEmpty();
     }
 }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,11 +52,11 @@ final class StoriesTest {
      * A database that is installed again on its disks and does not start. A fenced node whose
      * member wrote alone. Other members whose nodes are being deleted, or whose claims are. Last,
      * other members that are Ready on new volumes, or on old ones that nobody could fill, also
-     * beside a hostPath that is older than its pod.
+     * beside a hostPath that is older than its pod, or whose pod was Pending for a day.
      */
     private static final long[] LAST_DISKS = {
         1_000_001, 1_056_273, 1_031_458, 1_000_037, 1_028_202, 1_001_262, 1_001_764, 1_001_154,
-        1_000_830, 1_001_211, 2_000_642, 2_001_247
+        1_000_830, 1_001_211, 2_000_642, 2_001_247, 2_001_014
     };
 
     /**
@@ -77,6 +78,13 @@ final class StoriesTest {
         LongStream pinned = Stream.of(RARE, LAST_DISKS, HARMLESS).flatMapToLong(LongStream::of);
 
         assertThat(Findings.of(LongStream.concat(Story.seeds(stories), pinned))).isEmpty();
+    }
+
+    @Test
+    @Tag("slow")
+    void noMoreLostWritesAreExcusedThanKubernetesHides() {
+        // Of these stories, 15 of the 39 with hostPaths need an excuse, and none of the others.
+        assertThat(Findings.ofLocalDisks(120, 0.39, 0)).isEmpty();
     }
 
     @Test

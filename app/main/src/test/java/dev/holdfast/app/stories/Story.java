@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -264,17 +265,17 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
     }
 
     private Optional<Failure> run() {
-        return run(EnumSet.noneOf(Harm.Promise.class));
+        return run(_ -> {});
     }
 
     /**
-     * @param reached gets the promises that were checked, if the story ends well
+     * @param ended gets the world if the story ends well
      */
-    Optional<Failure> run(Set<Harm.Promise> reached) {
+    Optional<Failure> run(Consumer<World> ended) {
         Life life = new Life(setting);
         try {
             live(life);
-            reached.addAll(life.world().reached);
+            ended.accept(life.world());
             return Optional.empty();
         } catch (Harm | IOException | Unanswerable | RuntimeException e) {
             List<String> pods =

@@ -21,6 +21,7 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseFacts;
+import dev.holdfast.view.HostPathVolume;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
@@ -108,6 +109,9 @@ final class World {
     final Set<Harm.Promise> reached = EnumSet.noneOf(Harm.Promise.class);
 
     final Set<KnownFault> met = EnumSet.noneOf(KnownFault.class);
+
+    /** Whether a yes has lost a write, which {@link LastWrites} excuses. */
+    boolean excused;
 
     final Guard guard = new Guard(api, UnaryOperator.identity(), this::now, Runnable::run);
 
@@ -323,9 +327,12 @@ final class World {
 
                             pod.needs =
                                     new PodNeeds(Map.of("cpu", 100L), List.of(), List.of(), false)
-                                            .withHostPaths(
+                                            .withHostVolumes(
                                                     setting.disks == Disks.ENDANGERED_HOST_PATH
-                                                            ? List.of("/srv/db")
+                                                            ? List.of(
+                                                                    new HostPathVolume(
+                                                                            "/srv/db", "data", true,
+                                                                            List.of()))
                                                             : List.of());
                             pod.software =
                                     new Software(

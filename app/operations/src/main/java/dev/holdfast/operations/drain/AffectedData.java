@@ -34,8 +34,27 @@ public record AffectedData(
         List<List<PodState>> members,
         Set<ObjectId> reports,
         Set<String> volumes) {
+    /** No object at all. */
+    public static final AffectedData NOTHING =
+            new AffectedData(Set.of(), List.of(), Set.of(), Set.of());
+
     /** Finds the objects on which the drain of these nodes depends. */
     public static AffectedData of(Questions state, Collection<String> nodes) {
+        return of(state, nodes, List.of());
+    }
+
+    /** Finds the objects on which the eviction of a pod depends, or the deletion of its PVCs. */
+    public static AffectedData of(Questions state, PodState pod) {
+        return of(
+                state,
+                pod.node().stream().toList(),
+                Optional.ofNullable(state.databases().view().pod(pod.namespace(), pod.name()))
+                        .stream()
+                        .toList());
+    }
+
+    private static AffectedData of(
+            Questions state, Collection<String> nodes, List<PodState> further) {
         ClusterView view = state.databases().view();
         ClusterView seen = state.situation().view();
         Set<String> names = Set.copyOf(nodes);
@@ -47,7 +66,11 @@ public record AffectedData(
             }
         });
         List<List<PodState>> members =
-                Stream.concat(nodes.stream().map(view::podsOn), volumes.stream().map(view::usersOf))
+                Stream.of(
+                                nodes.stream().map(view::podsOn),
+                                volumes.stream().map(view::usersOf),
+                                Stream.of(further))
+                        .flatMap(lists -> lists)
                         .flatMap(List::stream)
                         .flatMap(pod -> view.policiesOf(pod).stream())
                         .map(policy -> policy.policy().key())
@@ -69,7 +92,8 @@ public record AffectedData(
                         .filter(pods -> !pods.isEmpty())
                         .toList();
         Set<ObjectId> reports = new HashSet<>();
-        for (PodState pod : members.stream().flatMap(List::stream).toList()) {
+        for (PodState pod :
+                Stream.concat(members.stream().flatMap(List::stream), further.stream()).toList()) {
             seen.reportsOf(pod)
                     .forEach(its ->
                             reports.add(

@@ -43,6 +43,7 @@ public final class ApiDrainCluster implements DrainCluster {
     private static final Duration GATHER = Duration.ofMillis(10);
 
     private final PatientApi api;
+    private final KubeletLeases heartbeats;
     private final CommandView watched;
     private final DrainListener listener;
     private final Reader reader;
@@ -68,6 +69,7 @@ public final class ApiDrainCluster implements DrainCluster {
             Reader reader,
             boolean keepsNodes) {
         this.api = api;
+        this.heartbeats = new KubeletLeases(api);
         this.watched = watched;
         this.listener = listener;
         this.reader = reader;
@@ -188,11 +190,7 @@ public final class ApiDrainCluster implements DrainCluster {
 
     @Override
     public Optional<String> heartbeat(String node) throws CommandFailed {
-        PatientApi.Answer answer =
-                api.get("/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/" + node);
-        return answer.isOk()
-                ? answer.body().at("spec").at("renewTime").nonEmptyText()
-                : Optional.empty();
+        return heartbeats.of(node);
     }
 
     @Override
@@ -243,7 +241,7 @@ public final class ApiDrainCluster implements DrainCluster {
     }
 
     @Override
-    public Optional<String> evict(PodState pod) throws CommandFailed {
+    public Optional<String> evict(PodRef pod) throws CommandFailed {
         written.put(
                 ObjectId.of(Kinds.POD, pod.namespace(), pod.name()),
                 () ->
@@ -251,7 +249,7 @@ public final class ApiDrainCluster implements DrainCluster {
                                 .filter(it -> it.uid().equals(pod.uid()) && !it.terminating())
                                 .isEmpty());
         try {
-            return Evictions.evict(api.client(), PodRef.of(pod)).refusal();
+            return Evictions.evict(api.client(), pod).refusal();
         } catch (KubernetesClientException e) {
             // A 500 also comes while the guard's own pod moves.
             if (PatientApi.isRetriable(e.getCode())) {
@@ -259,7 +257,11 @@ public final class ApiDrainCluster implements DrainCluster {
             }
             throw new CommandFailed(
                     ExitCode.UNAVAILABLE,
-                    pod.key() + " cannot be evicted: " + ApiErrors.message(e));
+                    pod.namespace()
+                            + "/"
+                            + pod.name()
+                            + " cannot be evicted: "
+                            + ApiErrors.message(e));
         }
     }
 }

@@ -11,16 +11,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /**
  * Everything that a drain does to a cluster, and its clock. Tests replace it with a simulation.
+ * Only an {@link EvictionGate} evicts.
  *
  * <p>Calls about single nodes and pods are safe for concurrent use. A call waits for an API server
  * that is unavailable, and throws {@link CommandFailed} if it stays so or refuses the request.
  */
-public interface DrainCluster {
-    Instant now();
+public interface DrainCluster extends EvictionGate.Signs, EvictionGate.Evictor {
 
     /** Sleeps. */
     void pause(Duration time) throws CommandFailed;
@@ -61,17 +60,14 @@ public interface DrainCluster {
     /** Returns when a node's kubelet last renewed its Lease, or empty if that cannot be read. */
     Optional<String> heartbeat(String node) throws CommandFailed;
 
-    /**
-     * Returns when each of these nodes last renewed its Lease, leaving out those whose Lease cannot
-     * be read.
-     */
+    @Override
+    default Optional<ClusterView> watched() {
+        return Optional.of(view());
+    }
+
+    @Override
     default Map<String, Instant> renewals(List<String> nodes) throws CommandFailed {
-        return ParallelRequests.each(
-                        nodes,
-                        node -> heartbeat(node).map(time -> Map.entry(node, Instant.parse(time))))
-                .stream()
-                .flatMap(Optional::stream)
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        return KubeletLeases.renewals(nodes, this::heartbeat);
     }
 
     /**
@@ -81,11 +77,4 @@ public interface DrainCluster {
      * @return the node after the write; empty if it does not exist
      */
     Optional<DrainNode> change(String node, UnaryOperator<DrainNode> change) throws CommandFailed;
-
-    /**
-     * Requests the eviction of the pod with this UID.
-     *
-     * @return why the eviction was refused; empty if it was accepted or the pod is gone
-     */
-    Optional<String> evict(PodState pod) throws CommandFailed;
 }

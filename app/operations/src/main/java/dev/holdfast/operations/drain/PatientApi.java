@@ -75,6 +75,11 @@ public final class PatientApi {
         }
     }
 
+    /** Tells the user something about the requests. */
+    void note(String text) {
+        progress.say(DrainProgress.Event.note, List.of(), text);
+    }
+
     public KubernetesClient client() {
         return client;
     }

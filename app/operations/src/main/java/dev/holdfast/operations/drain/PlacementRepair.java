@@ -44,12 +44,14 @@ final class PlacementRepair {
 
     private final DrainContext context;
     private final DrainCluster cluster;
+    private final EvictionGate gate;
     private final RoleBaseline before;
     private final Predicate<PodState> about;
 
     PlacementRepair(DrainContext context, RoleBaseline before, Predicate<PodState> about) {
         this.context = context;
         this.cluster = context.cluster();
+        this.gate = new EvictionGate(cluster);
         this.before = before;
         this.about = about;
     }
@@ -205,7 +207,7 @@ final class PlacementRepair {
             throws CommandFailed {
         PodState pod = move.pod;
         context.journal().confirm();
-        cluster.confirm(AffectedData.of(state, pod.node().stream().toList()));
+        cluster.confirm(AffectedData.of(state, pod));
         Questions now = context.look(about);
         Optional<PodState> found =
                 Optional.ofNullable(now.situation().view().pod(pod.namespace(), pod.name()))
@@ -213,15 +215,18 @@ final class PlacementRepair {
         if (found.isEmpty()) {
             return Optional.of(pod.name() + " has just changed");
         }
-        Optional<String> against =
-                KubectlFlags.lacking(List.of(found.get()), context.options()).stream()
-                        .findFirst()
-                        .or(() -> refusal(now, pod));
-        if (against.isPresent()) {
-            return against;
+        Optional<String> lackingFlag =
+                KubectlFlags.lacking(List.of(found.get()), context.options()).stream().findFirst();
+        EvictionGate.Decision decision =
+                gate.check(
+                        now,
+                        AffectedData.of(now, pod),
+                        then -> lackingFlag.or(() -> refusal(then, pod)));
+        if (decision.refusal().isPresent()) {
+            return decision.refusal();
         }
         context.marks().hold(move.to.getFirst(), List.of(pod.key()));
-        Optional<String> refusal = cluster.evict(found.get());
+        Optional<String> refusal = decision.evict(cluster, found.get());
         if (refusal.isPresent()) {
             context.marks().hold(move.to.getFirst(), List.of());
         } else {

@@ -149,7 +149,7 @@ final class Wave {
                         .flatMap(step -> cluster.pods(step.name).stream())
                         .filter(pod -> !DrainedPods.staysOnNode(pod) && !pod.terminating())
                         .toList();
-        Optional<String> refusal = approval.refusal(steps.goingDown(), returnedPods);
+        Optional<String> refusal = approval.decide(steps.goingDown(), returnedPods).refusal();
         if (refusal.isPresent()) {
             steps.in(Stage.EMPTY).forEach(step -> step.obstacle = refusal);
             steps.tell(next.getFirst(), refusal.get());

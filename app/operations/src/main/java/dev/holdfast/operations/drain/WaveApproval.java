@@ -4,11 +4,9 @@ import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.drain.BudgetHold;
 import dev.holdfast.dryrun.drain.DrainAssessor;
 import dev.holdfast.dryrun.drain.ReplacedCopies;
-import dev.holdfast.eviction.EvictionAnswer;
-import dev.holdfast.eviction.NodeLeases;
-import dev.holdfast.eviction.SilentNodes;
 import dev.holdfast.eviction.members.DrainedPods;
 import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.operations.drain.EvictionGate.Decision;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -27,28 +25,19 @@ import org.jspecify.annotations.Nullable;
  * planned, but a node elsewhere may have failed since. So this class reads the affected objects
  * again, and asks once more whether the data is safe. If Holdfast's eviction webhook is not
  * installed, nothing else does.
- *
- * <p>It also distrusts nodes that are still Ready although their kubelets have stopped renewing
- * their Leases.
  */
 final class WaveApproval {
     private static final String CHANGED = "its pods or their copies have just changed";
 
     private final DrainContext context;
     private Questions seen;
-    private final NodeLeases leases = new NodeLeases();
-
-    /** Ready nodes that the wave counts on, and whose kubelets do not renew their Leases. */
-    private List<String> silent = List.of();
-
-    /** Whether the state that the last call judged was still current when it returned. */
-    private boolean judged;
+    private final EvictionGate gate;
 
     /** Whether the wave was allowed, and its nodes hold no data once their pods are gone. */
     private final boolean emptyIsHarmless;
 
     private Instant nextQuestion = Instant.MIN;
-    private Optional<String> refusal = Optional.empty();
+    private Optional<String> lastRefusal = Optional.empty();
 
     /**
      * @param allowed the nodes that were allowed to go in the state {@code seen}; may be empty
@@ -56,6 +45,7 @@ final class WaveApproval {
     WaveApproval(DrainContext context, Questions seen, List<String> allowed) {
         this.context = context;
         this.seen = seen;
+        this.gate = new EvictionGate(context.cluster());
         this.emptyIsHarmless =
                 !allowed.isEmpty()
                         && !context.options().replaces()
@@ -83,19 +73,17 @@ final class WaveApproval {
     }
 
     /**
-     * Returns why nothing may be taken down now, or empty if it may.
+     * Decides whether some pods or nodes may be taken down now.
      *
      * @param nodes all nodes of the wave that are down or may go down
      * @param pods the pods that are to be evicted, or to go down with their node
      */
-    Optional<String> refusal(List<String> nodes, List<PodState> pods) throws CommandFailed {
+    Decision decide(List<String> nodes, List<PodState> pods) throws CommandFailed {
         Instant start = context.cluster().now();
         boolean harmless = pods.isEmpty() && emptyIsHarmless;
-        judged = false;
-        if (!harmless && refusal.isPresent() && start.isBefore(nextQuestion)) {
-            return refusal;
+        if (!harmless && lastRefusal.isPresent() && start.isBefore(nextQuestion)) {
+            return Decision.refused(lastRefusal.get());
         }
-
         Set<String> known = podsOn(nodes);
         context.cluster()
                 .confirm(
@@ -103,35 +91,20 @@ final class WaveApproval {
                                 .and(pods.stream().filter(pod -> !wasSeen(pod)).toList()));
         context.journal().confirm();
         if (!known.containsAll(podsOn(nodes))) {
-            return Optional.of(CHANGED);
+            return Decision.refused(CHANGED);
         }
         if (harmless) {
-            return Optional.empty();
+            return gate.check(seen, AffectedData.NOTHING, _ -> Optional.empty());
         }
         Set<String> names = Set.copyOf(nodes);
         seen = context.look(pod -> pod.node().filter(names::contains).isPresent());
-        AffectedData affected = AffectedData.of(seen, nodes);
-        silent =
-                List.copyOf(
-                        leases.among(
-                                        affected.countedOn(seen.databases().view()),
-                                        context.cluster().now(),
-                                        context.cluster()::renewals)
-                                .all());
-        refusal =
-                objection(seen, nodes)
-                        .or(() ->
-                                silent.isEmpty()
-                                        ? Optional.empty()
-                                        : objection(withSilentDead(), nodes)
-                                                .map(_ -> SilentNodes.needing(silent)))
-                        .map(answer -> Reason.withFixes(answer.reasons()));
-        // To judge a large cluster takes seconds, and so does --ask.
-        judged =
-                pods.stream().allMatch(this::wasSeen)
-                        && !affected.hasSuffered(seen.situation().view(), context.cluster().view());
+        Decision decision =
+                gate.check(seen, AffectedData.of(seen, nodes), state -> objection(state, nodes));
+        lastRefusal = decision.objection();
         nextQuestion = context.cluster().now().plusSeconds(1).plus(context.since(start));
-        return judged ? refusal : refusal.or(() -> Optional.of(CHANGED));
+        return pods.stream().allMatch(this::wasSeen)
+                ? decision
+                : Decision.refused(lastRefusal.orElse(CHANGED));
     }
 
     /**
@@ -162,19 +135,22 @@ final class WaveApproval {
     }
 
     /**
-     * Returns those of these pods that may leave ahead of the others: one member, one rack, or
-     * none. Call this right after a refusal.
+     * Returns the pods that may be evicted now: all of them, or else one member, one rack, or none.
      */
-    List<PodState> inTurn(List<String> nodes, List<PodState> pods) {
-        if (!judged || nodes.size() > 1) {
-            return List.of();
+    EvictionGate.Part allowed(Decision decision, List<String> nodes, List<PodState> pods) {
+        if (decision.refusal().isEmpty()) {
+            return new EvictionGate.Part(pods, decision);
         }
-        return assess(withSilentDead(), nodes)
-                .map(DrainAssessor.Assessment::firstInTurn)
-                .orElse(List.of())
-                .stream()
-                .flatMap(first -> pods.stream().filter(pod -> pod.key().equals(first.key())))
-                .toList();
+        return decision.inPart(state ->
+                nodes.size() > 1
+                        ? List.of()
+                        : assess(state, nodes)
+                                .map(DrainAssessor.Assessment::firstInTurn)
+                                .orElse(List.of())
+                                .stream()
+                                .flatMap(first ->
+                                        pods.stream().filter(pod -> pod.key().equals(first.key())))
+                                .toList());
     }
 
     private Set<String> podsOn(List<String> nodes) {
@@ -189,18 +165,14 @@ final class WaveApproval {
         return known != null && known.uid().equals(pod.uid()) && known.node().equals(pod.node());
     }
 
-    private Questions withSilentDead() {
-        return seen.supposing(SilentNodes.deaths(seen.situation().view(), silent));
-    }
-
     /** Returns why the nodes may not be down in a state, or empty if the data is safe. */
-    private Optional<EvictionAnswer> objection(Questions state, List<String> nodes) {
+    private Optional<String> objection(Questions state, List<String> nodes) {
         return assess(state, nodes)
                 .map(DrainAssessor.Assessment::verdict)
                 .flatMap(verdict ->
                         switch (verdict.kind()) {
                             case DATA_AT_RISK, NODES_UNREAD, CLUSTER_UNREAD ->
-                                    Optional.of(verdict.answer());
+                                    Optional.of(Reason.withFixes(verdict.answer().reasons()));
                             // Successors were judged before the wave. While it runs, their spread
                             // is uneven.
                             case POD_STAYS_PENDING, ALLOWED -> Optional.empty();

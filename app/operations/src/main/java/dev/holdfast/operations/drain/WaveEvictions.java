@@ -162,12 +162,13 @@ final class WaveEvictions {
                 all.stream()
                         .filter(pod -> !lastReady.contains(pod) && !awaitsSwitchover(pod))
                         .toList();
-        Optional<String> refusal =
-                due.isEmpty() ? Optional.empty() : approval.refusal(steps.goingDown(), due);
-        if (refusal.isPresent()) {
-            // They may not go together, but some of them may go first.
-            due = approval.inTurn(steps.goingDown(), due);
-        }
+        EvictionGate.Decision decision =
+                due.isEmpty()
+                        ? EvictionGate.Decision.NOT_ASKED
+                        : approval.decide(steps.goingDown(), due);
+        Optional<String> refusal = due.isEmpty() ? Optional.empty() : decision.refusal();
+        EvictionGate.Part allowed = approval.allowed(decision, steps.goingDown(), due);
+        due = allowed.pods();
         awaitedCopies.note(approval.seen(), steps.goingDown());
         Map<String, String> awaited = new HashMap<>();
         due.stream()
@@ -196,7 +197,7 @@ final class WaveEvictions {
         if (!due.isEmpty()) {
             List<Optional<String>> answers;
             try {
-                answers = ParallelRequests.each(due, cluster::evict);
+                answers = ParallelRequests.each(due, pod -> allowed.decision().evict(cluster, pod));
             } catch (CommandFailed e) {
                 // The commands of other nodes must not be left behind half done.
                 steps.fail(e);

@@ -207,12 +207,8 @@ public final class ApiServerMember implements MemberApi {
     }
 
     @Override
-    public Optional<String> evict(String uid) throws CommandFailed {
-        return call(
-                "evict " + name,
-                () ->
-                        Evictions.evict(client, new PodRef(name.namespace(), name.name(), uid))
-                                .refusal());
+    public Optional<String> evict(PodRef pod) throws CommandFailed {
+        return call("evict " + name, () -> Evictions.evict(client, pod).refusal());
     }
 
     @Override

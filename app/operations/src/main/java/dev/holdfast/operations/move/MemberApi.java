@@ -2,13 +2,14 @@ package dev.holdfast.operations.move;
 
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.operations.drain.EvictionGate;
 import java.util.Optional;
 
 /**
  * The requests that {@code move}, {@code park} and {@code unpark} make about one pod of a database,
  * its claims, and the annotations on its StatefulSet. Tests replace it with a simulation.
  */
-public interface MemberApi {
+public interface MemberApi extends EvictionGate.Evictor, EvictionGate.ClaimDeleter {
     /**
      * The member's pod as it is now.
      *
@@ -48,12 +49,6 @@ public interface MemberApi {
     /** Writes the annotations in one request, and leaves those about other members as they are. */
     void write(Notes notes) throws CommandFailed;
 
-    /** Evicts the pod of this uid, if it is still there. Returns why that is refused for now. */
-    Optional<String> evict(String uid) throws CommandFailed;
-
     /** Deletes the gated pod of this uid, if it is still there and the user may. */
     void deleteGated(String uid) throws CommandFailed;
-
-    /** Deletes the claim of this uid, and no later one of its name. */
-    void deleteClaim(String name, String uid) throws CommandFailed;
 }

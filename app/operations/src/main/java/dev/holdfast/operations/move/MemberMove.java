@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -60,7 +59,7 @@ public final class MemberMove {
             return;
         }
         Questions cluster = environment.read();
-        environment.review(cluster, decide(cluster, begun));
+        environment.review(cluster, decide(cluster, begun).go());
     }
 
     /** Moves the member, and returns its node once it is Ready. */
@@ -74,9 +73,9 @@ public final class MemberMove {
             }
             steps.awaitPod();
         }
-        Go go;
+        CheckedMove checked;
         try {
-            go = agreed(begun);
+            checked = agreed(begun);
         } catch (CommandFailed e) {
             if (begun.isEmpty()) {
                 throw e;
@@ -90,8 +89,9 @@ public final class MemberMove {
                                             + HoldfastCommand.unpark(
                                                     member.name().namespace(), name())));
         }
+        Go go = checked.go();
         if (go.claims().isEmpty()) {
-            return evict(go, begun);
+            return evict(checked, begun);
         }
         MoveProgress progress =
                 begun.isPresent() && isUnderWay(begun.get())
@@ -100,7 +100,7 @@ public final class MemberMove {
                                 uids(go),
                                 go.aim(),
                                 begun.map(MoveProgress::wasParked).orElse(notes.parked()));
-        return empty(go, progress, notes.parked());
+        return empty(checked, progress, notes.parked());
     }
 
     private String name() {
@@ -152,25 +152,28 @@ public final class MemberMove {
         return trustsNewVolumes ? trusted.in(cluster) : cluster;
     }
 
-    private Go decide(Questions cluster, Optional<MoveProgress> begun)
+    private CheckedMove decide(Questions cluster, Optional<MoveProgress> begun)
             throws CommandFailed, Unanswerable {
-        return MoveText.allowed(ask(cluster, begun), member.name(), "moved");
+        return CheckedMove.of(cluster, state -> ask(state, begun), environment, steps, "moved");
     }
 
-    private Go agreed(Optional<MoveProgress> begun) throws CommandFailed, Unanswerable {
+    private CheckedMove agreed(Optional<MoveProgress> begun) throws CommandFailed, Unanswerable {
         Questions cluster = environment.read();
-        Go go = decide(cluster, begun);
-        environment.review(cluster, go);
-        if (go.deletesData()) {
-            environment.confirm(go);
-            // The user may have taken long.
-            MoveText.requireSame(go, decide(environment.read(), begun));
+        CheckedMove first = decide(cluster, begun);
+        environment.review(cluster, first.go());
+        if (!first.go().deletesData()) {
+            return first;
         }
-        return go;
+        environment.confirm(first.go());
+        // The user may have taken long.
+        CheckedMove again = decide(environment.read(), begun);
+        MoveText.requireSame(first.go(), again.go());
+        return again;
     }
 
     /** Moves a member whose volumes follow it, by a plain eviction. */
-    private String evict(Go go, Optional<MoveProgress> begun) throws CommandFailed {
+    private String evict(CheckedMove checked, Optional<MoveProgress> begun) throws CommandFailed {
+        Go go = checked.go();
         if (begun.isPresent()) {
             if (isUnderWay(begun.get())) {
                 throw new CommandFailed(
@@ -186,7 +189,7 @@ public final class MemberMove {
         if (go.way() == Way.WAIT) {
             return steps.awaitReady("");
         }
-        steps.evict(go.pod().uid());
+        steps.evict(checked);
         try {
             return steps.awaitReady(go.pod().uid());
         } catch (CommandFailed e) {
@@ -195,15 +198,17 @@ public final class MemberMove {
     }
 
     /** Stops a member, deletes its claims, and starts it with new ones. */
-    private String empty(Go go, MoveProgress progress, boolean parked) throws CommandFailed {
-        boolean parks = go.way() == Way.PARK_AND_EMPTY;
+    private String empty(CheckedMove checked, MoveProgress progress, boolean parked)
+            throws CommandFailed {
+        boolean parks = checked.go().way() == Way.PARK_AND_EMPTY;
         steps.say().accept("If this is stopped, the same command goes on.");
         member.write(new Notes(parks || parked, Optional.of(progress)));
         try {
-            hold(go, parks);
-            for (ClaimState claim : checkedAgain(go, progress)) {
+            hold(checked, parks);
+            CheckedMove again = checkedAgain(checked.go(), progress);
+            for (ClaimState claim : again.go().claims()) {
                 steps.say().accept("Deleting claim " + claim.name() + ".");
-                member.deleteClaim(claim.name(), claim.uid());
+                again.decision().delete(member, claim);
             }
         } catch (CommandFailed e) {
             throw undone(e, progress);
@@ -211,50 +216,54 @@ public final class MemberMove {
         return finish(progress);
     }
 
-    private void hold(Go go, boolean parks) throws CommandFailed {
+    private void hold(CheckedMove checked, boolean parks) throws CommandFailed {
+        Go go = checked.go();
         if (parks) {
             steps.say().accept("Parking " + name() + ".");
             steps.awaitGate(go.pod().uid());
         } else if (go.pod().node().isPresent()) {
-            steps.evict(go.pod().uid());
+            steps.evict(checked);
             steps.awaitPod();
         }
     }
 
-    /** Checks the move once more now that the pod has stopped, and returns the claims to delete. */
-    private List<ClaimState> checkedAgain(Go before, MoveProgress progress) throws CommandFailed {
-        AtomicReference<Optional<MoveDecision>> last = new AtomicReference<>(Optional.empty());
-        AtomicBoolean hasLostAVolume = new AtomicBoolean();
+    /** Checks the move once more now that the pod has stopped. */
+    private CheckedMove checkedAgain(Go before, MoveProgress progress) throws CommandFailed {
+        AtomicReference<Optional<Questions>> last = new AtomicReference<>(Optional.empty());
         steps.waiting()
                 .until(
                         MAX_REPORT_WAIT,
                         () -> {
-                            try {
-                                Questions cluster = environment.read();
-                                MoveDecision decision = ask(cluster, Optional.of(progress));
-                                hasLostAVolume.set(
-                                        decision instanceof Go go
-                                                && go.hasLostAVolume(cluster.situation().view()));
-                                last.set(Optional.of(decision));
-                                return !(decision instanceof Refused refused && refused.unknown());
-                            } catch (Unanswerable e) {
-                                throw CommandFailed.because(ExitCode.CANNOT_TELL, e);
-                            }
+                            Questions cluster = environment.read();
+                            last.set(Optional.of(cluster));
+                            return !(CheckedMove.answer(
+                                                    state -> ask(state, Optional.of(progress)),
+                                                    cluster)
+                                            instanceof Refused refused
+                                    && refused.unknown());
                         });
-        Go go = MoveText.allowed(last.get().orElseThrow(), member.name(), "moved");
+        Questions cluster = last.get().orElseThrow();
+        CheckedMove checked;
+        try {
+            checked = decide(cluster, Optional.of(progress));
+        } catch (Unanswerable e) {
+            throw CommandFailed.because(ExitCode.CANNOT_TELL, e);
+        }
+        Go go = checked.go();
         // kube-scheduler binds a pod whose volume has no copy, but that pod cannot start.
         boolean held =
                 member.pod()
                         .filter(pod ->
                                 pod.uid().equals(go.pod().uid())
-                                        && (pod.node().isEmpty() || hasLostAVolume.get()))
+                                        && (pod.node().isEmpty()
+                                                || go.hasLostAVolume(cluster.situation().view())))
                         .isPresent();
         if (!held || !uids(go).equals(uids(before))) {
             throw new CommandFailed(
                     ExitCode.NO,
                     "the pod or the claims of %s have changed meanwhile".formatted(member.name()));
         }
-        return go.claims();
+        return checked;
     }
 
     /**
@@ -293,7 +302,7 @@ public final class MemberMove {
                 member.write(new Notes(false, Optional.of(progress)));
             } else if (pod.filter(it -> it.node().isEmpty() && !it.gated()).isPresent()) {
                 // A StatefulSet does not watch claims. It makes the new ones with the next pod.
-                steps.evict(pod.orElseThrow().uid());
+                steps.evictEmptied(pod.orElseThrow().uid());
             }
             steps.awaitNoGate();
             String node = steps.awaitReady("");
@@ -317,7 +326,7 @@ public final class MemberMove {
                     && member.claim(old.getKey())
                             .filter(claim -> claim.uid().equals(old.getValue()))
                             .isPresent()) {
-                steps.evict(bound.get().uid());
+                steps.evictEmptied(bound.get().uid());
                 return;
             }
         }

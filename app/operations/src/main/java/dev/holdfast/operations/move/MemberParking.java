@@ -33,15 +33,14 @@ public record MemberParking(MemberSteps steps) {
         }
         if (!before.parked() || member().pod().filter(Pod::gated).isEmpty()) {
             Questions cluster = environment.read();
-            Go go = MoveText.allowed(cluster.park(name), name, "parked");
+            Go go = checked(cluster, environment);
             environment.review(cluster, go);
             if (dryRun) {
                 return;
             }
             if (go.deletesData()) {
                 environment.confirm(go);
-                MoveText.requireSame(
-                        go, MoveText.allowed(environment.read().park(name), name, "parked"));
+                MoveText.requireSame(go, checked(environment.read(), environment));
             }
             stop(go, before);
         }
@@ -51,6 +50,13 @@ public record MemberParking(MemberSteps steps) {
                                 .formatted(
                                         name,
                                         HoldfastCommand.unpark(name.namespace(), name.name())));
+    }
+
+    private Go checked(Questions cluster, MoveEnvironment environment)
+            throws CommandFailed, Unanswerable {
+        return CheckedMove.of(
+                        cluster, state -> state.park(member().name()), environment, steps, "parked")
+                .go();
     }
 
     /**

@@ -2,6 +2,8 @@ package dev.holdfast.operations.move;
 
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
+import dev.holdfast.kube.PodRef;
+import dev.holdfast.operations.drain.EvictionGate;
 import dev.holdfast.operations.move.MemberApi.Notes;
 import dev.holdfast.operations.move.MemberApi.Pod;
 import dev.holdfast.reason.HoldfastCommand;
@@ -48,15 +50,31 @@ public record MemberSteps(MemberApi member, MoveDeadline waiting, Consumer<Strin
         return !podIs(pod -> pod.uid().equals(uid) && !pod.terminating());
     }
 
-    /** Evicts the member's pod, and retries a refusal for a few seconds. */
-    void evict(String uid) throws CommandFailed {
+    /** Evicts the member's pod after its checks, and retries a refusal for a few seconds. */
+    void evict(CheckedMove checked) throws CommandFailed {
+        retry(() -> checked.decision().evict(member, checked.go().pod()));
+    }
+
+    /** Evicts a pod of the member after its old claims were deleted. */
+    void evictEmptied(String uid) throws CommandFailed {
+        retry(() ->
+                EvictionGate.evictEmptied(
+                        member, new PodRef(member.name().namespace(), name(), uid)));
+    }
+
+    @FunctionalInterface
+    private interface Attempt {
+        Optional<String> refusal() throws CommandFailed;
+    }
+
+    private void retry(Attempt eviction) throws CommandFailed {
         say.accept("Evicting " + name() + ".");
         AtomicReference<String> refusal = new AtomicReference<>("");
         boolean evicted =
                 waiting.until(
                         TO_EVICT,
                         () -> {
-                            Optional<String> refused = member.evict(uid);
+                            Optional<String> refused = eviction.refusal();
                             refused.ifPresent(refusal::set);
                             return refused.isEmpty();
                         });

@@ -9,10 +9,16 @@ import dev.holdfast.move.check.MoveDecision.Go;
 import dev.holdfast.move.check.MoveDecision.Way;
 import dev.holdfast.operations.QuestionsSource;
 import dev.holdfast.operations.Terminal;
+import dev.holdfast.operations.drain.DrainProgress;
+import dev.holdfast.operations.drain.EvictionGate;
+import dev.holdfast.operations.drain.KubeletLeases;
+import dev.holdfast.operations.drain.PatientApi;
 import dev.holdfast.view.ClusterView;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +30,9 @@ import java.util.Optional;
  * confirmation.
  */
 public final class MoveSession implements MoveEnvironment {
+    /** How long a read of a Lease waits for an API server that is unavailable. */
+    private static final Duration LEASE_PATIENCE = Duration.ofSeconds(30);
+
     private final KubernetesClient client;
     private final QuestionsSource reader;
     private final PodName name;
@@ -31,6 +40,7 @@ public final class MoveSession implements MoveEnvironment {
     private final PrintWriter out;
     private final MovePrerequisites prerequisites;
     private final boolean everywhere;
+    private final EvictionGate gate;
 
     /** Gets the warnings of the first read only, since later reads would repeat them. */
     private PrintWriter warnings;
@@ -52,6 +62,32 @@ public final class MoveSession implements MoveEnvironment {
         this.warnings = err;
         this.prerequisites = new MovePrerequisites(client, name.namespace());
         this.everywhere = prerequisites.mayListAllPods();
+        PatientApi api =
+                new PatientApi(client, LEASE_PATIENCE, new DrainProgress(err, false, Instant::now));
+        this.gate = new EvictionGate(new Unwatched(new KubeletLeases(api)));
+    }
+
+    /** The Leases of nodes, for a command that watches nothing. */
+    private record Unwatched(KubeletLeases heartbeats) implements EvictionGate.Signs {
+        @Override
+        public Instant now() {
+            return Instant.now();
+        }
+
+        @Override
+        public Map<String, Instant> renewals(List<String> nodes) throws CommandFailed {
+            return KubeletLeases.renewals(nodes, heartbeats::of);
+        }
+
+        @Override
+        public Optional<ClusterView> watched() {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public EvictionGate gate() {
+        return gate;
     }
 
     @Override

@@ -6,8 +6,11 @@ import dev.holdfast.fit.Successor;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.Printable;
 import dev.holdfast.presets.recognition.Workload;
+import dev.holdfast.replica.HostData;
+import dev.holdfast.status.Wording;
 import dev.holdfast.view.AutoscalerHint;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.HostPathVolume;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.whatif.WayHome;
@@ -31,6 +34,7 @@ final class RestartCautions {
         return Stream.of(
                         optOut(cluster, pod).stream(),
                         hints(pod),
+                        needsOfNode(view, pod).stream(),
                         pendingUpdate(view, pod).stream(),
                         doubtfulNodes(cluster, pod, missed))
                 .flatMap(clauses -> clauses)
@@ -101,6 +105,14 @@ final class RestartCautions {
                                         hint.key(),
                                         Printable.escape(
                                                 pod.annotations().getOrDefault(hint.key(), ""))));
+    }
+
+    private static Optional<String> needsOfNode(ClusterView view, PodState pod) {
+        return Optional.of(HostPathVolume.paths(HostData.neededBy(view, pod)))
+                .filter(paths -> !paths.isEmpty())
+                .map(paths ->
+                        "it mounts the hostPath %s, which its next node may lack"
+                                .formatted(Printable.escape(Wording.names(paths))));
     }
 
     /** A rolling update that is stuck holds back a revision as OnDelete does. */

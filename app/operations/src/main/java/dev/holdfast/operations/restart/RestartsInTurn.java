@@ -1,9 +1,9 @@
 package dev.holdfast.operations.restart;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.eviction.EvictionAnswer;
-import dev.holdfast.eviction.NodeLeases;
-import dev.holdfast.eviction.SilentNodes;
 import dev.holdfast.eviction.members.MemberLag;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
@@ -11,12 +11,15 @@ import dev.holdfast.operations.drain.AffectedData;
 import dev.holdfast.operations.drain.DrainCluster;
 import dev.holdfast.operations.drain.DrainProgress;
 import dev.holdfast.operations.drain.DrainProgress.Event;
+import dev.holdfast.operations.drain.EvictionGate;
 import dev.holdfast.operations.drain.RoleBaseline;
 import dev.holdfast.reason.HoldfastCommand;
 import dev.holdfast.reason.Reason;
+import dev.holdfast.replica.DataVolume;
 import dev.holdfast.status.DataDistance;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.VolumeState;
 import dev.holdfast.whatif.WayHome;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,7 +53,7 @@ public final class RestartsInTurn {
     private final Duration timeout;
     private final Duration patience;
     private final Supplier<Optional<String>> absence;
-    private final NodeLeases leases = new NodeLeases();
+    private final EvictionGate gate;
     private Questions seen;
 
     private sealed interface Attempt {
@@ -76,6 +79,7 @@ public final class RestartsInTurn {
             Duration timeout,
             Supplier<Optional<String>> absence) {
         this.cluster = cluster;
+        this.gate = new EvictionGate(cluster);
         this.restarted = restarted;
         this.seen = seen;
         this.progress = progress;
@@ -208,7 +212,7 @@ public final class RestartsInTurn {
         List<String> node = pod.node().stream().toList();
         while (true) {
             Optional<String> refusal = absence.get();
-            cluster.confirm(AffectedData.of(seen, node));
+            cluster.confirm(AffectedData.of(seen, pod));
             seen = cluster.look(other -> other.key().equals(pod.key()));
             if (!stillGains(pod)) {
                 return new Attempt.Needless();
@@ -218,11 +222,13 @@ public final class RestartsInTurn {
                 return new Attempt.Refused(caution.get());
             }
             if (refusal.isEmpty()) {
-                refusal = objection(pod, mayPause, AffectedData.of(seen, node));
-            }
-            if (refusal.isEmpty()) {
+                EvictionGate.Decision decision =
+                        gate.check(
+                                seen,
+                                AffectedData.of(seen, pod),
+                                state -> objection(state, pod, mayPause));
                 try {
-                    refusal = cluster.evict(pod);
+                    refusal = decision.evict(cluster, pod);
                 } catch (CommandFailed e) {
                     return new Attempt.Denied(e);
                 }
@@ -267,44 +273,34 @@ public final class RestartsInTurn {
     }
 
     /**
-     * Returns why a pod may not be evicted now. Nodes whose kubelets have stopped their heartbeats
-     * count as dead.
+     * Returns why a pod may not be evicted in a state.
      *
+     * @param state {@link #seen}, or that state with further dead nodes
      * @param mayPause whether the plan that the user agreed to said that its database pauses
      */
-    private Optional<String> objection(PodState pod, boolean mayPause, AffectedData affected)
-            throws CommandFailed {
-        ClusterView view = seen.situation().view();
-        List<String> silent =
-                List.copyOf(
-                        leases.among(
-                                        affected.countedOn(seen.databases().view()),
-                                        cluster.now(),
-                                        cluster::renewals)
-                                .all());
-        EvictionAnswer answer = RestartPlan.answer(seen, pod);
-        // The successor must not be sent to a dead node either.
-        boolean toSilent =
-                silent.stream()
-                        .flatMap(name -> Stream.ofNullable(view.node(name)))
-                        .anyMatch(node -> DataDistance.isBeside(view, pod, node));
-        if (answer.allowed()
-                && !silent.isEmpty()
-                && (toSilent
-                        || !RestartPlan.answer(
-                                        seen.supposing(SilentNodes.deaths(view, silent)), pod)
-                                .allowed())) {
-            answer = SilentNodes.needing(silent);
-        }
+    private Optional<String> objection(Questions state, PodState pod, boolean mayPause) {
+        EvictionAnswer answer = RestartPlan.answer(state, pod);
         if (!answer.allowed()) {
             return Optional.of(Reason.withFixes(answer.reasons()));
         }
         if (!mayPause && !answer.outages().isEmpty()) {
             return Optional.of("the list did not say that " + answer.outages().getFirst());
         }
-        return affected.hasSuffered(view, cluster.view())
-                ? Optional.of("other members or their copies have just changed")
-                : Optional.empty();
+        ClusterView view = seen.situation().view();
+        return DataVolume.allOf(view, pod).stream()
+                .flatMap(data -> Stream.ofNullable(data.volume()))
+                .flatMap(volume ->
+                        volume.copies() instanceof VolumeState.Copies.Listed listed
+                                ? listed.serving()
+                                : Stream.<String>empty())
+                .flatMap(name -> Stream.ofNullable(view.node(name)))
+                .filter(node ->
+                        node.ready()
+                                && DataDistance.isBeside(view, pod, node)
+                                && !requireNonNull(state.situation().view().node(node.name()))
+                                        .ready())
+                .findFirst()
+                .map(node -> "its next pod may be sent to the failed node " + node.name());
     }
 
     /** Waits until the replacement pod is Ready beside its data, and its database has recovered. */
@@ -379,7 +375,7 @@ public final class RestartsInTurn {
                                 : pod.key() + " has no successor");
             }
             cluster.awaitChange(LOOK_AGAIN);
-            cluster.confirm(new AffectedData(Set.of(), List.of(), Set.of(), Set.of()));
+            cluster.confirm(AffectedData.NOTHING);
         }
     }
 

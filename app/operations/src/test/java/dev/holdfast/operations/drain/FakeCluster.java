@@ -8,6 +8,7 @@ import dev.holdfast.eviction.members.DrainedPods;
 import dev.holdfast.eviction.volume.WipedNode;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
+import dev.holdfast.kube.PodRef;
 import dev.holdfast.operations.longhorn.LonghornApi;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
@@ -387,8 +388,13 @@ final class FakeCluster implements DrainCluster, DrainJournal, NodeCommands {
     }
 
     @Override
-    public synchronized Optional<String> evict(PodState pod) throws CommandFailed {
+    public synchronized Optional<String> evict(PodRef ref) throws CommandFailed {
         count();
+        PodState pod = state.view().pod(ref.namespace(), ref.name());
+        if (pod == null || !pod.uid().equals(ref.uid())) {
+            return Optional.empty();
+        }
+
         if (forbidden.contains(pod.name())) {
             throw new CommandFailed(ExitCode.UNAVAILABLE, pod.key() + " cannot be evicted");
         }

@@ -53,6 +53,20 @@ final class PlacementRepairTest extends Drains {
     }
 
     @Test
+    void noMemberIsMovedBackWhileItsDatabaseNeedsASilentNode() {
+        cluster = sixMembers("Warn");
+        var reboot = cluster.command;
+        cluster.command =
+                node -> {
+                    cluster.after(1, () -> cluster.silent.addAll(List.of("b1", "b2", "c1", "c2")));
+                    return reboot.apply(node);
+                };
+
+        assertThat(stopped(ZONE_A)).contains("placed worse than before", "no Lease was renewed");
+        assertThat(cluster.evictions).containsExactlyInAnyOrder("db-0", "db-1");
+    }
+
+    @Test
     void theRecordOfThePlacementSurvivesAStop() throws CommandFailed {
         cluster = sixMembers("Warn");
         var reboot = cluster.command;

@@ -10,24 +10,55 @@ import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.move.check.MoveDecision;
+import dev.holdfast.operations.drain.EvictionGate;
 import dev.holdfast.operations.move.MemberApi.Notes;
 import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The steps of move, park and unpark, with failures between them. */
-final class MemberMoveTest implements MoveEnvironment {
+final class MemberMoveTest implements MoveEnvironment, EvictionGate.Signs {
     private static final List<String> OLD = List.of("old-data-db-0", "old-log-db-0");
 
     private SimulatedMember member = new SimulatedMember(true);
     private Runnable whileAsked = () -> {};
     private boolean agrees = true;
     private long nanos;
+    private final EvictionGate gate = new EvictionGate(this);
+
+    /** When the Leases of all nodes were last renewed. */
+    private Supplier<Instant> renewed = this::now;
+
+    @Override
+    public EvictionGate gate() {
+        return gate;
+    }
+
+    @Override
+    public Instant now() {
+        return NOW.plusNanos(nanos);
+    }
+
+    @Override
+    public Map<String, Instant> renewals(List<String> nodes) {
+        return nodes.stream().collect(Collectors.toMap(node -> node, _ -> renewed.get()));
+    }
+
+    @Override
+    public Optional<ClusterView> watched() {
+        return Optional.empty();
+    }
 
     @Override
     public Questions read() {
@@ -98,6 +129,41 @@ final class MemberMoveTest implements MoveEnvironment {
             assertThat(member.deleted).isEqualTo(OLD);
             assertThat(member.notes).isEqualTo(Notes.NONE);
         }
+    }
+
+    @Test
+    void silentNodesOfOtherMembersStopAMoveAndAParking() {
+        renewed = () -> NOW.minusSeconds(25);
+
+        assertThatThrownBy(this::move).hasMessageContaining("no Lease was renewed");
+        assertThatThrownBy(() -> new MemberParking(steps()).park(this, false))
+                .hasMessageContaining("no Lease was renewed");
+        assertUntouched();
+    }
+
+    @Test
+    void nodesThatFallSilentAfterTheParkingKeepTheClaims() {
+        member.whenStopped =
+                () -> {
+                    Instant last = now();
+                    renewed = () -> last;
+                    nanos += Duration.ofSeconds(25).toNanos();
+                };
+
+        assertThatThrownBy(this::move)
+                .hasMessageContaining("no Lease was renewed")
+                .hasMessageContaining("Nothing was deleted");
+        assertUntouched();
+    }
+
+    @Test
+    void kubeletsWithASlowClockDoNotStopAMove() throws CommandFailed, Unanswerable {
+        renewed =
+                () ->
+                        now().minusSeconds(60 + now().getEpochSecond() % 10)
+                                .truncatedTo(ChronoUnit.SECONDS);
+
+        assertThat(move()).isEqualTo("c1");
     }
 
     @Test

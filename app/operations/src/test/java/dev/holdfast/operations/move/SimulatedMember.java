@@ -3,6 +3,7 @@ package dev.holdfast.operations.move;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.dryrun.PodName;
+import dev.holdfast.kube.PodRef;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.testkit.SmallCluster;
@@ -181,7 +182,11 @@ final class SimulatedMember implements MemberApi {
     }
 
     @Override
-    public Optional<String> evict(String uid) {
+    public Optional<String> evict(PodRef pod) {
+        return delete(pod.uid());
+    }
+
+    private Optional<String> delete(String uid) {
         if (state().uid().equals(uid)) {
             makeAnew();
         }
@@ -191,7 +196,7 @@ final class SimulatedMember implements MemberApi {
 
     @Override
     public void deleteGated(String uid) {
-        evict(uid);
+        var _ = delete(uid);
     }
 
     @Override

@@ -121,6 +121,26 @@ public final class RefusalEvents implements AutoCloseable {
                         name[0], name[1], new PodEvents.Warning("VolumeInUse", "Filtering", note)));
     }
 
+    /**
+     * Writes an event on a member, and on its policies, that the strategy {@code Recreate} stops.
+     */
+    public void recordRecreation(PodState pod) {
+        PodEvents.Warning warning =
+                new PodEvents.Warning(
+                        "RecreateAllowed",
+                        "Delete",
+                        "%s has the update strategy Recreate, so Holdfast lets its controller delete all pods at once. The database is down until the new pods are Ready."
+                                .formatted(pod.workload()));
+        thread.execute(() -> {
+            pods.warn(pod, warning);
+            if (views.get() instanceof ViewState.Ready(ClusterView view)) {
+                view.policiesOf(pod)
+                        .forEach(policy ->
+                                policies.warn(pod.namespace(), policy.policy().name(), warning));
+            }
+        });
+    }
+
     private void write(Refusal refusal) {
         if (!(views.get() instanceof ViewState.Ready(ClusterView view))) {
             return;

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -56,7 +57,14 @@ public final class ApiServerOwners implements MemberOwners {
                         stored.get().isMarkedForDeletion(),
                         operator.isEmpty()
                                 ? Optional.empty()
-                                : resource(stored.get(), operator.get())));
+                                : resource(stored.get(), operator.get()),
+                        recreatesTo(stored.get())));
+    }
+
+    private static Optional<String> recreatesTo(GenericKubernetesResource statefulSet) {
+        @Nullable Object strategy = statefulSet.get("spec", "updateStrategy", "type");
+        @Nullable Object revision = statefulSet.get("status", "updateRevision");
+        return Optional.of(Objects.toString(revision, "")).filter(_ -> "Recreate".equals(strategy));
     }
 
     private Optional<OperatorKind.Resource> resource(HasMetadata statefulSet, OperatorKind operator)

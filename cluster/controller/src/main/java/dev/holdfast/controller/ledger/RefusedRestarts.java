@@ -7,6 +7,7 @@ import dev.holdfast.guard.Verdict;
 import dev.holdfast.kube.PodPatch;
 import dev.holdfast.kube.PodRef;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.reason.RiskRemedy;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.ViewState;
@@ -65,7 +66,12 @@ public final class RefusedRestarts implements AutoCloseable {
 
     /** Remembers the pod if its restart was refused. */
     public void note(Refusal refusal) {
-        if (refusal.action() == Refusal.Action.RESTART && pods.size() < MOST) {
+        // Only a person ends the refusal of a Recreate, with a write that wakes the controller.
+        boolean endsByItself =
+                refusal.reasons().stream()
+                        .flatMap(reason -> reason.remedies().stream())
+                        .noneMatch(RiskRemedy.RecreateEmpty.class::isInstance);
+        if (refusal.action() == Refusal.Action.RESTART && endsByItself && pods.size() < MOST) {
             pods.add(refusal.namespace() + "/" + refusal.name());
         }
     }

@@ -4,6 +4,7 @@ import dev.holdfast.cluster.document.Field;
 import dev.holdfast.cluster.document.Metadata;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.replica.HostData;
+import dev.holdfast.view.HostPathVolume;
 import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.NodeAffinity;
 import java.util.Collection;
@@ -71,6 +72,11 @@ public final class DeploymentHostPaths {
     }
 
     private static List<String> paths(Field deployment) {
-        return HostPaths.OWN.withData(deployment.at("spec").at("template").at("spec"), false);
+        return HostPathVolume.paths(
+                HostPaths.OWN
+                        .volumes(deployment.at("spec").at("template").at("spec"), false)
+                        .stream()
+                        .filter(HostPathVolume::hasData)
+                        .toList());
     }
 }

@@ -1,7 +1,11 @@
 package dev.holdfast.cluster.object;
 
 import dev.holdfast.cluster.document.Field;
+import dev.holdfast.view.HostPathVolume;
+import dev.holdfast.view.Software;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +22,9 @@ enum HostPaths {
      * Most pods with this kind of controller, such as a DaemonSet, are agents.
      */
     OF_MEMBERS,
+
+    /** As {@link #OF_MEMBERS}, but an operator controls the pod, so it need not be an agent. */
+    OF_OPERATORS,
     /**
      * Only hostPath volumes outside the system's directories may hold data, because most
      * Deployments with a hostPath are agents.
@@ -25,6 +32,8 @@ enum HostPaths {
     OWN,
     /** Every hostPath volume may hold data: a StatefulSet may use a raw device, too. */
     ALL;
+
+    private static final List<String> ALL_CONTAINERS = List.of("containers", "initContainers");
 
     private static final List<String> SYSTEM =
             List.of(
@@ -45,6 +54,18 @@ enum HostPaths {
                     "/boot/");
 
     /**
+     * The kubelet's directory, which MicroK8s, k0s and others move. Where it has another name, only
+     * the directories of CSI sockets tell it.
+     */
+    private static final Pattern OF_KUBELET =
+            Pattern.compile(
+                    ".*/kubelet/+((plugins|pods|device-plugins|pod-resources)/.*)?|.*/plugins_registry/.*|.*/plugins/([^/]*\\.)?(csi|driver)[.-][^/]*\\.[^/]+/.*");
+
+    /** Nobody keeps data there who also has a claim. */
+    private static final Pattern SCRATCH =
+            Pattern.compile("(/var)?/tmp/+|/var/crash/.*|/dev/shm/+");
+
+    /**
      * Returns the case that applies to the pods of a controller.
      *
      * @param owner the kind of the pod's controller, empty if it has none
@@ -53,14 +74,15 @@ enum HostPaths {
         return switch (owner) {
             case "StatefulSet" -> ALL;
             case "ReplicaSet", "" -> OWN;
-            default -> OF_MEMBERS;
+            case "DaemonSet", "Job", "Node" -> OF_MEMBERS;
+            default -> OF_OPERATORS;
         };
     }
 
     /** Whether a pod may write to a hostPath volume that counts as data. */
     boolean haveData(Field spec) {
         return switch (this) {
-            case NONE, OF_MEMBERS -> false;
+            case NONE, OF_MEMBERS, OF_OPERATORS -> false;
             case OWN ->
                     written(spec).anyMatch(path -> !isSystem(path) && !path.startsWith("/dev/"));
             case ALL -> written(spec).findAny().isPresent();
@@ -76,44 +98,70 @@ enum HostPaths {
     }
 
     /**
-     * Returns the paths whose data is lost with the node's disks, or left behind when the pod
-     * moves. A device counts only for a StatefulSet without claims: elsewhere it is a USB stick or
-     * a GPU. Whoever mounts the node's whole file system is an agent.
+     * Returns the hostPaths that are lost with the node's disks, or left behind when the pod moves.
+     * A device holds data only for a StatefulSet without claims: elsewhere it is a USB stick or a
+     * GPU. Whoever mounts the node's whole file system is an agent.
      */
-    List<String> withData(Field spec, boolean hasClaims) {
+    List<HostPathVolume> volumes(Field spec, boolean hasClaims) {
         if (this == NONE || this == OF_MEMBERS) {
             return List.of();
         }
         boolean mayUseDevices = this == ALL && !hasClaims;
-        return written(spec, List.of("containers", "initContainers"))
-                .filter(path -> !isSystem(path) && !path.matches("/+"))
-                .filter(path -> mayUseDevices || !path.startsWith("/dev/"))
-                .map(path -> path.substring(0, path.length() - 1))
-                .distinct()
+        List<HostPathVolume> found = new ArrayList<>();
+        for (Field volume : spec.at("volumes").items()) {
+            Field hostPath = volume.at("hostPath");
+            String path = hostPath.at("path").text() + "/";
+            if (!hostPath.isPresent()
+                    || isSystem(path)
+                    || path.matches("/+")
+                    || (hasClaims && SCRATCH.matcher(path).matches())) {
+                continue;
+            }
+            boolean hasData =
+                    this != OF_OPERATORS
+                            && isWritable(spec, ALL_CONTAINERS, volume)
+                            && !isSocket(hostPath)
+                            && (mayUseDevices || !path.startsWith("/dev/"));
+            found.add(
+                    new HostPathVolume(
+                            hostPath.at("path").text(),
+                            volume.at("name").text(),
+                            hasData,
+                            writers(spec, volume)));
+        }
+        return found;
+    }
+
+    private static List<String> writers(Field spec, Field volume) {
+        return spec.at("containers").items().stream()
+                .filter(container ->
+                        container.at("volumeMounts").items().stream()
+                                .anyMatch(mount ->
+                                        mount.at("name").text().equals(volume.at("name").text())
+                                                && !mount.at("readOnly").flag()))
+                .map(container -> Software.Container.repositoryOf(container.at("image").text()))
                 .toList();
     }
 
-    private static Stream<String> written(Field spec) {
-        return written(spec, List.of("containers"));
+    private static boolean isSocket(Field hostPath) {
+        return hostPath.at("type").text().equals("Socket");
     }
 
-    /**
-     * Returns the host paths that a pod may write to, each with a slash appended.
-     *
-     * @param containers the fields of the spec whose mounts count
-     */
-    private static Stream<String> written(Field spec, List<String> containers) {
+    /** Returns the host paths that a pod's containers may write to, each with a slash appended. */
+    private static Stream<String> written(Field spec) {
         return spec.at("volumes").items().stream()
                 .filter(volume ->
-                        volume.at("hostPath").isPresent() && isWritable(spec, containers, volume))
+                        volume.at("hostPath").isPresent()
+                                && isWritable(spec, List.of("containers"), volume))
                 .map(volume -> volume.at("hostPath"))
-                .filter(hostPath -> !hostPath.at("type").text().equals("Socket"))
+                .filter(hostPath -> !isSocket(hostPath))
                 .map(hostPath -> hostPath.at("path").text() + "/");
     }
 
     private static boolean isSystem(String path) {
         // Docker's named volumes lie below its directory, and may hold data.
         return path.matches("/var/lib/(docker|containers)/+")
+                || OF_KUBELET.matcher(path).matches()
                 || SYSTEM.stream().anyMatch(path::startsWith);
     }
 

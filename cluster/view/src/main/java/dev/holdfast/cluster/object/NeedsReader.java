@@ -105,7 +105,7 @@ final class NeedsReader {
                         mayPreempt,
                         spread,
                         storesOnNode,
-                        ofOwner.withData(spec, hasClaims),
+                        ofOwner.volumes(spec, hasClaims),
                         storesInPod,
                         hasVolume(spec, "emptyDir"),
                         new PodNeeds.Priority(

@@ -94,7 +94,7 @@ public final class PodReader {
                 phase(status, node),
                 mounts,
                 constraints(spec),
-                scheduled(Metadata.condition(pod, "PodScheduled")),
+                scheduled(Metadata.condition(pod, "PodScheduled"), created),
                 SharedValues.of(spec.at("schedulerName").nonEmptyText().orElse(Schedulers.DEFAULT)),
                 traits(spec, metadata),
                 NeedsReader.read(pod, labels, paths, !mounts.isEmpty()),
@@ -227,13 +227,18 @@ public final class PodReader {
                         tolerations));
     }
 
-    private static PodScheduled scheduled(Field condition) {
+    private static PodScheduled scheduled(Field condition, long created) {
         return condition.isPresent()
                 ? new PodScheduled(
-                        true,
-                        isRefused(condition),
-                        unschedulable(condition),
-                        schedulerError(condition))
+                                true,
+                                isRefused(condition),
+                                unschedulable(condition),
+                                schedulerError(condition))
+                        .bound(
+                                created,
+                                Metadata.isTrue(condition) && created > 0
+                                        ? Metadata.seconds(condition.at("lastTransitionTime"))
+                                        : 0)
                 : PodScheduled.NO_FAILURE;
     }
 

@@ -84,7 +84,7 @@ final class StatefulSetReader {
                                     needs.mayPreempt(),
                                     needs.spread(),
                                     needs.storesOnNode(),
-                                    HostPaths.ALL.withData(
+                                    HostPaths.ALL.volumes(
                                             spec.at("template").at("spec"), !mounts.isEmpty()),
                                     // A pod with a claim is taken to keep its data there.
                                     needs.storesInPod() && mounts.isEmpty(),

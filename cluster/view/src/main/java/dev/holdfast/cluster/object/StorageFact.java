@@ -44,6 +44,7 @@ public sealed interface StorageFact {
      * @param pinned it attaches only beside its copy, which cannot move
      * @param needs what one more copy needs
      * @param unplaced if it has no copies, no disk has ever taken one
+     * @param degraded the storage system misses a copy of it
      * @param deleted the storage system is deleting it
      * @param share the node of its file server, if it has one
      * @param attachedTo a node, or empty
@@ -59,6 +60,7 @@ public sealed interface StorageFact {
             boolean pinned,
             CopyNeeds needs,
             boolean unplaced,
+            boolean degraded,
             boolean deleted,
             Optional<String> share,
             String attachedTo,

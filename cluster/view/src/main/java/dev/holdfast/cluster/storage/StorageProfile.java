@@ -78,6 +78,7 @@ public record StorageProfile(
                                 v.attachedTo,
                                 v.alias,
                                 v.unplaced,
+                                v.degraded,
                                 v.deleted));
         nodes = nodes.map(n -> n.from(own));
     }
@@ -334,6 +335,7 @@ public record StorageProfile(
      * @param attachedTo where it names the node that it is attached to
      * @param alias where it has a second key, by which a PersistentVolume may name it
      * @param unplaced tells that a volume without copies never had any
+     * @param degraded when one of these holds, the storage system misses a copy of it
      * @param deleted when one of these holds, the storage system is deleting it
      */
     public record Volume(
@@ -348,10 +350,12 @@ public record StorageProfile(
             Optional<ValuePath> attachedTo,
             Optional<ValuePath> alias,
             Optional<Unplaced> unplaced,
+            List<ProfileCondition> degraded,
             List<ProfileCondition> deleted) {
         public Volume {
 
             deleted = List.copyOf(deleted);
+            degraded = List.copyOf(degraded);
             opaque = List.copyOf(opaque);
             elsewhere = List.copyOf(elsewhere);
             pinned = List.copyOf(pinned);

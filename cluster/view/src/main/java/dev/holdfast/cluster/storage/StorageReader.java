@@ -207,6 +207,7 @@ public final class StorageReader implements CustomReader {
                 ProfileCondition.any(volume.pinned(), object),
                 needs(profile.name(), volume, object),
                 volume.unplaced().filter(rule -> rule.holdsFor(object)).isPresent(),
+                ProfileCondition.any(volume.degraded(), object),
                 ProfileCondition.any(volume.deleted(), object),
                 volume.share().flatMap(share -> share.nodeOf(object)),
                 volume.attachedTo().map(path -> path.text(object)).orElse(""),

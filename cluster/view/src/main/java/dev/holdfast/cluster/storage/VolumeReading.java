@@ -97,13 +97,29 @@ record VolumeReading(
                         : CopyStates.merged(
                                 judged.stream().filter(copy -> !copy.hasData()).toList(), nodeName);
         return new Copies.Listed(
-                CopyStates.withOneMoreVote(withData, tieBreakers),
+                CopyStates.withOneMoreVote(
+                        isDisputed(judged, wanted) ? disputed(withData) : withData, tieBreakers),
                 wanted,
                 usable,
                 trust instanceof Trust.Stale
                         ? profile.name() + Copies.Listed.STALE
                         : profile.name(),
                 traits(unused, nodeName));
+    }
+
+    /** Whether an attached volume misses a copy, although all wanted copies look current. */
+    private boolean isDisputed(List<Copy> copies, int wanted) {
+        return said.stream().anyMatch(one -> one.degraded() && !one.attachedTo().isEmpty())
+                && copies.stream().filter(Copy::serves).count() >= wanted;
+    }
+
+    private static List<Copy> disputed(List<Copy> copies) {
+        return copies.stream()
+                .map(copy ->
+                        copy.serves() && copy.standing() == Copy.Standing.USUAL
+                                ? copy.with(Copy.Standing.DISPUTED)
+                                : copy)
+                .toList();
     }
 
     /** Whether the storage system is deleting the volume, or every copy with its data. */

@@ -55,6 +55,8 @@ volume:
     - {path: status.currentNodeID, is: NotEmpty}
     - {path: status.lastDegradedAt, is: NotEmpty}
     - {path: status.actualSize, notIn: ["0"]}
+  # A live upgrade of a v2 instance manager takes its Replicas out of their engines, and leaves failedAt empty (1.13.1, volume_controller.go).
+  degraded: [{path: status.robustness, in: [degraded]}]
   deleted: [{path: metadata.deletionTimestamp, is: NotEmpty}]
 nodes:
   resource: {group: longhorn.io, version: v1beta2, plural: nodes, kind: Node, namespaced: true}

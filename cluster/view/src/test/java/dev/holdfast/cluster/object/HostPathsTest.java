@@ -39,6 +39,30 @@ final class HostPathsTest {
 
     @ParameterizedTest
     @CsvSource({
+        "/var/snap/microk8s/common/var/lib/kubelet/plugins/driver.longhorn.io, false",
+        "/var/lib/k0s/kubelet, false",
+        "/data/kubelet/pods, false",
+        "/mnt/node/plugins/driver.longhorn.io, false",
+        "/mnt/node/plugins/rbd.csi.ceph.com, false",
+        "/mnt/node/plugins_registry, false",
+        "/data/kubelet/db, true",
+        "/srv/kubelet-backups, true",
+        "/srv/game/plugins/org.example.map, true"
+    })
+    void theKubeletsDirectoryHoldsNoDataWhereverItIs(String path, boolean hasData) {
+        Object volume = Map.of("name", "data", "hostPath", Map.of("path", path));
+        Map<String, Object> pod =
+                Map.of(
+                        "metadata",
+                        Map.of("name", "app"),
+                        "spec",
+                        Map.of("volumes", List.of(volume)));
+
+        assertThat(PodReader.read(Field.root(pod)).needs().hostPaths()).hasSize(hasData ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "emptyDir, false, true",
         "csi, false, true",
         "configMap, false, false",

@@ -1,9 +1,12 @@
 package dev.holdfast.presets.discovery;
 
+import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.recognition.DataAnnotations;
 import dev.holdfast.presets.recognition.DatabaseSettings;
 import dev.holdfast.presets.recognition.RecognisedDatabase;
+import dev.holdfast.presets.recognition.Recognition;
 import dev.holdfast.presets.recognition.Workload;
+import dev.holdfast.view.HostPathVolume;
 import dev.holdfast.view.PodState;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,11 +55,27 @@ final class DataPods {
         database.bystanders().forEach(pod -> decided.putIfAbsent(pod.key(), false));
         for (PodState pod : database.pods()) {
             boolean keeps = presetKeepsData.orElse(inMemory || Workload.hasDisk(pod));
+            if (!keeps && isOnlyInSidecar(database.preset(), pod)) {
+                continue;
+            }
             decided.putIfAbsent(pod.key(), keeps && !settings.isUnneeded(pod));
             if (presetKeepsData.orElse(false)) {
                 podsOfDataStores.add(pod.key());
             }
         }
+    }
+
+    /** Whether a preset knows a pod by one image, while another container writes to a hostPath. */
+    private static boolean isOnlyInSidecar(Preset preset, PodState pod) {
+        return preset.match()
+                .flatMap(Preset.Match::image)
+                .map(Recognition::imagePattern)
+                .filter(known ->
+                        pod.needs().hostVolumes().stream()
+                                .filter(HostPathVolume::hasData)
+                                .flatMap(volume -> volume.writers().stream())
+                                .anyMatch(image -> !known.matcher(image).find()))
+                .isPresent();
     }
 
     /** Whether a source has said so far that a pod keeps no data. */

@@ -8,12 +8,14 @@ import dev.holdfast.presets.recognition.DatabaseSettings;
 import dev.holdfast.presets.recognition.RecognisedDatabase;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.DiskFacts;
+import dev.holdfast.view.HostPathVolume;
 import dev.holdfast.view.PodState;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The step of {@link Discovery} that adds the {@link DiskFacts}: which members their database does
@@ -27,7 +29,8 @@ final class DiskFactsStep {
         final Set<String> unfilledPods = new HashSet<>();
         final Set<String> unfilledClaims = new HashSet<>();
         final Set<String> storedOutside = new HashSet<>();
-        final Set<String> withoutData = new HashSet<>();
+        final Map<String, Long> retention = new HashMap<>();
+        final Map<String, Set<String>> withoutData = new HashMap<>();
         final Set<String> acceptedLoss = new HashSet<>();
     }
 
@@ -51,6 +54,7 @@ final class DiskFactsStep {
             in(key.substring(0, slash)).acceptedLoss.add(key.substring(slash + 1));
         }
         databases.forEach(this::addUnfilled);
+        databases.forEach(this::addScratch);
         pods.forEach(pod -> addHostPaths(pod, dataPods));
         byNamespace.forEach((namespace, found) ->
                 judged.apply(
@@ -62,6 +66,7 @@ final class DiskFactsStep {
                                                 new DiskFacts(
                                                         found.unfilledPods,
                                                         found.unfilledClaims,
+                                                        found.retention,
                                                         found.storedOutside,
                                                         found.withoutData,
                                                         found.acceptedLoss)))));
@@ -76,6 +81,12 @@ final class DiskFactsStep {
                     for (PodState pod : database.pods()) {
                         if (condition.holds(settings.of(List.of(pod)))) {
                             beside(pod).unfilledPods.add(pod.name());
+                            database.preset()
+                                    .retention()
+                                    .flatMap(time -> time.value(settings.of(List.of(pod))))
+                                    .flatMap(Retention::seconds)
+                                    .ifPresent(seconds ->
+                                            beside(pod).retention.put(pod.name(), seconds));
                             pod.claims()
                                     .forEach(
                                             mount -> beside(pod).unfilledClaims.add(mount.claim()));
@@ -84,8 +95,32 @@ final class DiskFactsStep {
                 });
     }
 
+    private void addScratch(RecognisedDatabase database) {
+        database.preset()
+                .scratch()
+                .ifPresent(scratch ->
+                        database.pods()
+                                .forEach(pod ->
+                                        markWithoutData(
+                                                pod,
+                                                volume ->
+                                                        scratch.matcher(volume.path()).matches()
+                                                                || scratch.matcher(volume.name())
+                                                                        .matches())));
+    }
+
+    private void markWithoutData(PodState pod, Predicate<HostPathVolume> volumes) {
+        pod.needs().hostVolumes().stream()
+                .filter(volumes)
+                .forEach(volume ->
+                        beside(pod)
+                                .withoutData
+                                .computeIfAbsent(pod.name(), _ -> new HashSet<>())
+                                .add(volume.path()));
+    }
+
     private void addHostPaths(PodState pod, DataPods dataPods) {
-        if (pod.needs().hostPaths().isEmpty()) {
+        if (pod.needs().hostVolumes().isEmpty()) {
             return;
         }
         if (STORED.of(judged.view(), resources, pod)
@@ -93,7 +128,7 @@ final class DiskFactsStep {
                 .isPresent()) {
             beside(pod).storedOutside.add(pod.name());
         } else if (dataPods.isRuledOut(pod) && judged.lacksPolicy(pod)) {
-            beside(pod).withoutData.add(pod.name());
+            markWithoutData(pod, HostPathVolume::hasData);
         }
     }
 

@@ -32,6 +32,10 @@ import java.util.stream.Stream;
  * @param unneeded a condition on each pod: no answer depends on its volumes
  * @param unfilled a condition on each pod: if it starts on an empty disk, the database does not
  *     copy the older data to it
+ * @param retention for each pod, how long the database keeps data: a text such as {@code 10d}, or a
+ *     number of days
+ * @param scratch a regular expression for the paths or volume names of hostPaths that hold no data,
+ *     such as logs
  * @param down members that are Ready and do not serve
  * @param out members that are down, and whose data the others have taken over
  * @param doubts what is wrong at the moment, so that no answer is yes
@@ -55,6 +59,8 @@ public record Preset(
         Optional<Boolean> keepsData,
         Optional<Expression> unneeded,
         Optional<Expression> unfilled,
+        Optional<Expression> retention,
+        Optional<Pattern> scratch,
         List<Down> down,
         Optional<Out> out,
         List<Doubt> doubts,
@@ -299,6 +305,8 @@ public record Preset(
                 keepsData,
                 unneeded,
                 unfilled,
+                retention,
+                scratch,
                 down,
                 out,
                 doubts,

@@ -10,11 +10,15 @@ import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.Software;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which pods are taken for a database without a policy. */
 final class DatabasesTest {
@@ -96,5 +100,50 @@ final class DatabasesTest {
 
         assertThat(databases.view().facts("db").disks().unfilledPods())
                 .containsExactly("clickhouse-0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "cassandra, CASSANDRA_SEEDS, 'a,b', db-0 db-1",
+        "cassandra, OTHER, x, db-0 db-1 db-2",
+        "mysql, MYSQL_REPLICATION_SLAVE_DUMP, true, ''",
+        "mysql, OTHER, x, db-0 db-1 db-2"
+    })
+    void aVariableTellsWhichMembersResync(
+            String chart, String variable, String value, String unfilled) {
+        SmallCluster cluster = nodes().db("db-0@a1", "db-1@b1", "db-2@c1");
+        Software software =
+                new Software(
+                        List.of(
+                                new Software.Container(
+                                        chart,
+                                        List.of(),
+                                        Map.of(variable, new Software.Value.Text(value)),
+                                        List.of())),
+                        List.of(),
+                        Map.of());
+        for (String name : List.of("db-0", "db-1", "db-2")) {
+            cluster.change(
+                    name,
+                    pod -> {
+                        pod.labels =
+                                Map.of(
+                                        "app.kubernetes.io/name",
+                                        chart,
+                                        "app.kubernetes.io/instance",
+                                        "db",
+                                        "app.kubernetes.io/component",
+                                        "secondary");
+                        pod.software = software;
+                    });
+        }
+
+        Databases databases = Databases.of(cluster.view(), Presets.builtIn(), PresetResources.NONE);
+
+        assertThat(
+                        databases.view().facts("db").disks().unfilledPods().stream()
+                                .sorted()
+                                .collect(Collectors.joining(" ")))
+                .isEqualTo(unfilled);
     }
 }

@@ -1,6 +1,7 @@
 package dev.holdfast.dryrun.drain;
 
 import dev.holdfast.dryrun.text.NodeNames;
+import dev.holdfast.eviction.members.MembersProof;
 import dev.holdfast.eviction.storage.ReplacedCopy;
 import dev.holdfast.eviction.storage.ReplacedHostPath;
 import dev.holdfast.eviction.storage.ReplacedImage;
@@ -49,6 +50,7 @@ public record ReplacedCopies(
      *     volume} then names; absent for a volume
      * @param workload for a hostPath, {@code namespace/name} of the pod or workload that writes to
      *     it
+     * @param trusted those of {@code members} that count only by {@code --trust-new-volumes}
      */
     public record Json(
             String node,
@@ -60,7 +62,8 @@ public record ReplacedCopies(
             Optional<List<String>> members,
             Optional<String> proof,
             Optional<String> kind,
-            Optional<String> workload) {}
+            Optional<String> workload,
+            Optional<List<String>> trusted) {}
 
     /** The reasons in the order of the summary. Their names in lower case are those in JSON. */
     private enum Why {
@@ -136,7 +139,31 @@ public record ReplacedCopies(
         return parts.isEmpty()
                 ? "No copy of a volume is on %s.".formatted(NodeNames.of(nodes))
                 : "Replacing %s destroys %s."
-                        .formatted(NodeNames.of(nodes), String.join(". It also destroys ", parts));
+                                .formatted(
+                                        NodeNames.of(nodes),
+                                        String.join(". It also destroys ", parts))
+                        + trustText().map(" "::concat).orElse("");
+    }
+
+    /**
+     * Returns the sentence that names the members which count only by {@code --trust-new-volumes}.
+     */
+    public Optional<String> trustText() {
+        return MembersProof.Proven.trustText(
+                Stream.concat(
+                                all.stream().map(ReplacedCopy::clearance),
+                                hostPaths.stream().map(ReplacedHostPath::clearance))
+                        .flatMap(clearance -> trusted(clearance).stream())
+                        .flatMap(List::stream)
+                        .distinct()
+                        .sorted()
+                        .toList());
+    }
+
+    private static Optional<List<String>> trusted(Optional<ReplacedCopy.Clearance> clearance) {
+        return byMembers(clearance)
+                .map(ReplacedCopy.OtherMembers::trusted)
+                .filter(names -> !names.isEmpty());
     }
 
     private static String copiesOf(String noun, int count) {
@@ -222,7 +249,8 @@ public record ReplacedCopies(
                 byMembers(copy.clearance()).map(ReplacedCopy.OtherMembers::members),
                 proof(copy.clearance()),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                trusted(copy.clearance()));
     }
 
     private static Json json(ReplacedImage image) {
@@ -240,6 +268,7 @@ public record ReplacedCopies(
                             case SNAPSHOT -> "snapshot";
                             case BACKING_IMAGE -> "backing_image";
                         }),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -254,7 +283,8 @@ public record ReplacedCopies(
                 byMembers(path.clearance()).map(ReplacedCopy.OtherMembers::members),
                 proof(path.clearance()),
                 Optional.of("host_path"),
-                Optional.of(path.owner()));
+                Optional.of(path.owner()),
+                trusted(path.clearance()));
     }
 
     private static String reason(Optional<ReplacedCopy.Clearance> clearance) {

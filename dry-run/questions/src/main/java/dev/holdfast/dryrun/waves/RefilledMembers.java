@@ -4,6 +4,7 @@ import dev.holdfast.dryrun.text.NodeNames;
 import dev.holdfast.eviction.members.MemberDisks;
 import dev.holdfast.eviction.members.MembersProof;
 import dev.holdfast.eviction.members.ProvingMembers;
+import dev.holdfast.replica.HostData;
 import dev.holdfast.replica.MemberHistory;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
@@ -89,10 +90,14 @@ public record RefilledMembers(int wave, List<String> nodes, List<String> members
                         + Math.max(
                                 view.time().getEpochSecond(),
                                 view.facts(pod.namespace()).accepted().checkedUntil());
-        return pod.claims().isEmpty()
-                ? Stream.of(new Change.PodPut(pod.with(its -> its.created = created)))
-                : MemberHistory.of(view, pod.namespace(), pod.name()).claims().stream()
-                        .map(claim -> new Change.ClaimPut(claim.createdAt(created)));
+        Stream<Change> ofPod =
+                pod.claims().isEmpty() || !HostData.of(view, pod).isEmpty()
+                        ? Stream.of(new Change.PodPut(pod.with(its -> its.created = created)))
+                        : Stream.empty();
+        return Stream.concat(
+                ofPod,
+                MemberHistory.of(view, pod.namespace(), pod.name()).claims().stream()
+                        .map(claim -> new Change.ClaimPut(claim.createdAt(created))));
     }
 
     /** Returns the warning for people. */

@@ -49,6 +49,7 @@ final class WavePlanner {
     private final DrainAssessor assessor;
 
     private final WaveDraft.Rules rules;
+    private final StoppedVolumes stoppedVolumes;
     private final Map<String, Long> openNodes;
     private final List<LostCopy> lost = new ArrayList<>();
 
@@ -61,6 +62,7 @@ final class WavePlanner {
         this.options = options;
         this.view = databases.view();
 
+        this.stoppedVolumes = new StoppedVolumes(view);
         this.openNodes = countOpen(view.nodes().stream());
         this.assessor = new DrainAssessor(situation, databases, options.replace());
 
@@ -106,7 +108,7 @@ final class WavePlanner {
         List<Wave> waves = new ArrayList<>(explained(drafts));
         RefilledMembers.firstStop(view, waves)
                 .ifPresent(stop ->
-                        waves.set(stop.wave(), waves.get(stop.wave()).warning(stop.text())));
+                        waves.set(stop.wave(), waves.get(stop.wave()).alerting(stop.text())));
         List<CandidateNode> going =
                 drafts.stream().flatMap(draft -> draft.nodes().stream()).toList();
         Optional<Waves.Slower> slower =
@@ -246,20 +248,23 @@ final class WavePlanner {
                                 .map(hold ->
                                         hold.isOnDeadNode() ? hold.textWithRemedy() : hold.text())
                                 .forEach(warnings::add));
-        return new Wave(
-                names.stream().sorted().toList(),
-                draft.nodes().stream()
-                        .map(CandidateNode::zone)
-                        .filter(zone -> !zone.isEmpty())
-                        .distinct()
-                        .sorted()
-                        .toList(),
-                keys(draft.nodes().stream().flatMap(node -> node.members().stream())),
-                keys(draft.nodes().stream().flatMap(node -> node.leaders().stream())),
-                keys(Stream.concat(draft.waiting().stream(), waitingForZones(draft))),
-                List.copyOf(warnings),
-                together.replacedCopies(),
-                border);
+        Wave wave =
+                new Wave(
+                        names.stream().sorted().toList(),
+                        draft.nodes().stream()
+                                .map(CandidateNode::zone)
+                                .filter(zone -> !zone.isEmpty())
+                                .distinct()
+                                .sorted()
+                                .toList(),
+                        keys(draft.nodes().stream().flatMap(node -> node.members().stream())),
+                        keys(draft.nodes().stream().flatMap(node -> node.leaders().stream())),
+                        keys(Stream.concat(draft.waiting().stream(), waitingForZones(draft))),
+                        List.copyOf(warnings),
+                        List.of(),
+                        together.replacedCopies(),
+                        border);
+        return stoppedVolumes.warning(names).map(wave::alerting).orElse(wave);
     }
 
     private static List<String> keys(Stream<PodState> pods) {

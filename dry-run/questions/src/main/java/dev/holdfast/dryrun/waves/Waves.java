@@ -48,6 +48,7 @@ public record Waves(
      * @param leaders those of them that lead, by a report
      * @param waiting the pods that no other node takes, and that stay down until theirs is back
      * @param warnings what stops or is lost, although it is allowed
+     * @param alerts those of the warnings that even the shortest text must print
      * @param replaced the copies of volumes that go with the nodes; absent unless they are replaced
      * @param border why the next wave is not a part of this one; absent for the last
      */
@@ -58,10 +59,11 @@ public record Waves(
             List<String> leaders,
             List<String> waiting,
             List<String> warnings,
+            List<String> alerts,
             Optional<ReplacedCopies> replaced,
             Optional<WaveBlocker> border) {
-        /** Returns this wave with one more warning. */
-        Wave warning(String text) {
+        /** Returns this wave with one more warning, which is among its alerts. */
+        Wave alerting(String text) {
             return new Wave(
                     nodes,
                     zones,
@@ -69,6 +71,7 @@ public record Waves(
                     leaders,
                     waiting,
                     Stream.concat(warnings.stream(), Stream.of(text)).toList(),
+                    Stream.concat(alerts.stream(), Stream.of(text)).toList(),
                     replaced,
                     border);
         }
@@ -76,7 +79,15 @@ public record Waves(
         /** Returns this wave with another reason why the next is not a part of it. */
         public Wave before(WaveBlocker next) {
             return new Wave(
-                    nodes, zones, members, leaders, waiting, warnings, replaced, Optional.of(next));
+                    nodes,
+                    zones,
+                    members,
+                    leaders,
+                    waiting,
+                    warnings,
+                    alerts,
+                    replaced,
+                    Optional.of(next));
         }
     }
 

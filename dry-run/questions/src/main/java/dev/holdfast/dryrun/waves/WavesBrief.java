@@ -1,5 +1,6 @@
 package dev.holdfast.dryrun.waves;
 
+import dev.holdfast.dryrun.drain.ReplacedCopies;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.dryrun.text.NodeNames;
 import dev.holdfast.reason.Remedy;
@@ -32,12 +33,23 @@ public final class WavesBrief {
             lines.add("", "Wave %d: %s".formatted(i + 1, NodeNames.of(waves.get(i).nodes())));
         }
         more(waves.size() - WAVES, "wave", lines);
+        List<String> alerts =
+                waves.stream().flatMap(wave -> wave.alerts().stream()).distinct().toList();
         List<String> warnings =
-                waves.stream().flatMap(wave -> wave.warnings().stream()).distinct().toList();
+                waves.stream()
+                        .flatMap(wave -> wave.warnings().stream())
+                        .distinct()
+                        .filter(warning -> !alerts.contains(warning))
+                        .toList();
         lines.gap();
         WavesText.waiting(
                         waves.stream().flatMap(wave -> wave.waiting().stream()).distinct().toList())
                 .ifPresent(text -> lines.add("", text));
+        alerts.forEach(alert -> lines.add("", "warning: " + alert));
+        waves.stream()
+                .flatMap(wave -> wave.replaced().flatMap(ReplacedCopies::trustText).stream())
+                .distinct()
+                .forEach(text -> lines.add("", text));
         warnings.stream().limit(REASONS).forEach(warning -> lines.add("", "warning: " + warning));
         more(warnings.size() - REASONS, "warning", lines);
         answer.notes().stream().limit(REASONS).forEach(note -> lines.add("", note));

@@ -106,6 +106,7 @@ public record VolumeCopies(String name, Copies copies, NamedPlaces places) {
     private static String remark(Copy.Standing standing) {
         return switch (standing) {
             case USUAL, VOTES, PRESUMED, MAY_BE_AHEAD, SUPPOSED_STOPPED -> "";
+            case DISPUTED -> " (but the volume is degraded)";
             case NO_VOTE -> " (a connection is down)";
             case DISKLESS -> " (no disk)";
         };

@@ -804,4 +804,25 @@ final class WavesTest {
         assertThat(sets(cluster.waves(new WaveOptions(nodes, WaveOptions.UNLIMITED, false))))
                 .containsExactly("a1 b1");
     }
+
+    @Test
+    void aWaveThatStopsAllCopiesOfAVolumeInUseElsewhereSaysSo() throws Unanswerable {
+        SmallCluster cluster =
+                withRole("replication: {factor: 3}")
+                        .nodes(NINE)
+                        .db("db-0@a1", "db-1@b1", "db-2@c1")
+                        .replicated("db-0", Amount.Word.One, "a2", "a3")
+                        .local("db-1", "b1")
+                        .local("db-2", "c1");
+
+        Waves both =
+                questions(cluster)
+                        .waves(new WaveOptions(List.of("a2", "a3"), WaveOptions.UNLIMITED, false));
+
+        assertThat(sets(both)).containsExactly("a2 a3");
+        assertThat(WavesBrief.of(both).text().replaceAll("\\s+", " "))
+                .contains("stops all copies of a volume of db/db-0");
+        assertThat(questions(cluster).waves(new WaveOptions(List.of("a2", "a3"), 1, false)).waves())
+                .allMatch(wave -> wave.alerts().isEmpty());
+    }
 }

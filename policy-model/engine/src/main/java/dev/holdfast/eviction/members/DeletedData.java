@@ -3,6 +3,7 @@ package dev.holdfast.eviction.members;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionFindings;
 import dev.holdfast.eviction.volume.VolumeRepair;
+import dev.holdfast.fit.NodeFit;
 import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Role;
@@ -103,6 +104,18 @@ public record DeletedData(GroupState state) {
         return (!pod.ready() || state.context().health().whyDown(pod).isPresent())
                 && state.context().policy().policy().generated()
                 && state.context().role().replication().factor() == 1;
+    }
+
+    /** Whether a member's only storage is a hostPath on a node that would not take it back. */
+    boolean leavesItsHostPath(PodState pod) {
+        return state.holdsData(pod)
+                && pod.claims().isEmpty()
+                && pod.needs().storesOnNode()
+                && !isOnlyOutside(pod)
+                && pod.node()
+                        .map(state.context().view()::node)
+                        .filter(node -> !NodeFit.isOpenTo(pod, node))
+                        .isPresent();
     }
 
     /**

@@ -120,6 +120,22 @@ public final class Eviction {
                 takesItBack ? Comeback.HERE : Comeback.RESTARTED_ELSEWHERE);
     }
 
+    /**
+     * Whether a member's groups keep their data if some pods are deleted, whatever stops meanwhile.
+     */
+    public static EvictionAnswer ofData(
+            ClusterView view, PodState member, Collection<PodState> pods, Instant now) {
+        EvictionFindings findings = new EvictionFindings();
+        // Data on a claim stays, so its group need not be known.
+        JudgedGroups.ofMember(
+                view,
+                member,
+                now,
+                member.claims().isEmpty() ? findings : new EvictionFindings(),
+                group -> new GroupEviction(group, Comeback.AFTER_OUTAGE, findings).remove(pods));
+        return findings.answer();
+    }
+
     /** Whether these pods may go at the same time, as the victims of one preemption do. */
     public static EvictionAnswer together(
             ClusterView view, Collection<PodState> pods, Instant now) {

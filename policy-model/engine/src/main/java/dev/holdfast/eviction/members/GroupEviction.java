@@ -78,7 +78,8 @@ final class GroupEviction {
         Set<String> keys = members.stream().map(PodState::key).collect(Collectors.toSet());
         for (PodState pod : pods) {
             if (keys.contains(pod.key())) {
-                if (state.mayServe(pod) || goesForGoodWithData(pod)) {
+                if (comeback != Comeback.AFTER_OUTAGE
+                        && (state.mayServe(pod) || goesForGoodWithData(pod))) {
                     gone.add(pod.name());
                 }
                 if (isEmptied(pod, data)) {
@@ -113,7 +114,10 @@ final class GroupEviction {
 
     /** A scale-down has its own rules for data that never comes back. */
     private boolean isEmptied(PodState pod, DeletedData data) {
-        return comeback != Comeback.NEVER && !comeback.isWithNode(pod) && data.isHeldBy(pod);
+        return comeback != Comeback.NEVER
+                && !comeback.isWithNode(pod)
+                && (data.isHeldBy(pod)
+                        || (comeback == Comeback.AFTER_OUTAGE && data.leavesItsHostPath(pod)));
     }
 
     /**

@@ -37,8 +37,14 @@ public final class MemberDisks {
             ClusterView view, Role first, PodState pod, Predicate<String> nodes) {
         return (hasDataOutsideClaims(view, first, pod)
                         && DrainedPods.presentOrAwaitedNode(view, pod).filter(nodes).isPresent())
-                || DataVolume.of(view, first, pod).stream()
-                        .anyMatch(data -> liesOn(view, pod, data, nodes));
+                || claimsLieOn(view, first, pod, nodes);
+    }
+
+    /** Whether one of a member's data volumes lies only on these nodes. */
+    static boolean claimsLieOn(
+            ClusterView view, Role first, PodState pod, Predicate<String> nodes) {
+        return DataVolume.of(view, first, pod).stream()
+                .anyMatch(data -> liesOn(view, pod, data, nodes));
     }
 
     /** Returns the nodes of which each alone has some of a member's data. */

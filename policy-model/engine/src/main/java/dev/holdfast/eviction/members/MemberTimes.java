@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * All times are in seconds since the epoch, and 0 when unknown.
  *
  * @param start when the disk may last have been empty: the latest of the creation of its claim, its
- *     PersistentVolume and its Node, and of a recorded wipe. Data outside a claim starts with its
- *     pod
+ *     PersistentVolume and its Node, and of a recorded wipe. Data outside a claim starts when its
+ *     pod got its node
  * @param firstData since when the disk may have had data
  * @param volumeCreated when the PersistentVolume was created. A retained one is older than its
  *     claim
@@ -29,13 +29,36 @@ record MemberTimes(long start, long firstData, long volumeCreated, boolean wiped
     static final long STILL_UP = Long.MAX_VALUE;
 
     /**
+     * Returns the times of a member's claims. Without a claim, those of the data in its pod or on
+     * its node.
+     *
      * @param role the member's first role, which names its data volumes
      */
     static MemberTimes of(ClusterView view, Role role, PodState pod) {
         List<DataVolume> data = DataVolume.of(view, role, pod);
+        List<NodeState> hosts =
+                MemberDisks.nodesOf(view, role, pod).stream()
+                        .filter(node ->
+                                data.isEmpty()
+                                        || MemberDisks.claimsLieOn(
+                                                view, role, pod, node.name()::equals))
+                        .toList();
+        return of(view, pod, data, hosts);
+    }
+
+    /** Returns the times of a member's hostPaths. */
+    static MemberTimes ofHostPath(ClusterView view, PodState pod) {
+        return of(
+                view,
+                pod,
+                List.of(),
+                DrainedPods.presentOrAwaitedNode(view, pod).map(view::node).stream().toList());
+    }
+
+    private static MemberTimes of(
+            ClusterView view, PodState pod, List<DataVolume> data, List<NodeState> hosts) {
         List<VolumeState> volumes =
                 data.stream().flatMap(each -> Stream.ofNullable(each.volume())).toList();
-        List<NodeState> hosts = MemberDisks.nodesOf(view, role, pod);
         long wipe =
                 hosts.stream()
                         .flatMap(node ->
@@ -43,14 +66,19 @@ record MemberTimes(long start, long firstData, long volumeCreated, boolean wiped
                         .mapToLong(ListedFact.WipedDisks::at)
                         .max()
                         .orElse(0);
-        boolean startsWithPod =
-                data.stream().allMatch(each -> each.claim() == null)
-                        || !HostData.of(view, pod).isEmpty();
+        boolean startsWithPod = data.stream().allMatch(each -> each.claim() == null);
         long start =
                 LongStream.concat(
                                 data.stream().mapToLong(DataVolume::created),
                                 hosts.stream().mapToLong(NodeState::created))
-                        .reduce(Math.max(wipe, startsWithPod ? pod.created() : 0), Math::max);
+                        .reduce(
+                                Math.max(
+                                        wipe,
+                                        startsWithPod
+                                                ? Math.max(
+                                                        pod.created(), pod.scheduled().boundLate())
+                                                : 0),
+                                Math::max);
         long volumeCreated =
                 volumes.stream()
                         .mapToLong(VolumeState::created)
@@ -59,7 +87,7 @@ record MemberTimes(long start, long firstData, long volumeCreated, boolean wiped
                         .orElse(0);
         // A hostPath may be as old as its node. That matters once its member can no longer fill
         // others.
-        boolean inherits = !pod.ready() && !HostData.of(view, pod).isEmpty();
+        boolean inherits = data.isEmpty() && !pod.ready() && !HostData.of(view, pod).isEmpty();
         long firstData =
                 LongStream.concat(
                                 LongStream.of(volumeCreated),

@@ -4,9 +4,11 @@ import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.status.Wording;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -56,7 +58,10 @@ public sealed interface MembersProof {
      */
     record Unreliable(EvictionAnswer answer) implements MembersProof {}
 
-    /** The members are enough only with those whose disks may not have been filled. */
+    /**
+     * The members are enough only with those whose disks may not have been filled, or that lack a
+     * hostPath.
+     */
     record Doubtful(Reason refusal) implements MembersProof {}
 
     /**
@@ -73,9 +78,38 @@ public sealed interface MembersProof {
      *     does
      * @param doubtful the names of further members that may not have been filled, and are not
      *     needed
+     * @param trusted {@code namespace/name} of the members that count only by {@code
+     *     --trust-new-volumes}
      */
-    record Proven(List<String> members, boolean reported, List<String> doubtful)
-            implements MembersProof {}
+    record Proven(
+            List<String> members, boolean reported, List<String> doubtful, List<String> trusted)
+            implements MembersProof {
+        /** Combines the proofs of several disks or groups. */
+        public static Proven all(List<Proven> proofs) {
+            return new Proven(
+                    union(proofs, Proven::members),
+                    proofs.stream().allMatch(Proven::reported),
+                    union(proofs, Proven::doubtful),
+                    union(proofs, Proven::trusted));
+        }
+
+        private static List<String> union(
+                List<Proven> proofs, Function<Proven, List<String>> names) {
+            return proofs.stream()
+                    .flatMap(proof -> names.apply(proof).stream())
+                    .distinct()
+                    .sorted()
+                    .toList();
+        }
+
+        /** Returns the sentence that names the trusted members, if there are any. */
+        public static Optional<String> trustText(Collection<String> trusted) {
+            return Optional.of(
+                            "With --trust-new-volumes, Holdfast takes your word that these members have all data: %s."
+                                    .formatted(String.join(", ", trusted)))
+                    .filter(_ -> !trusted.isEmpty());
+        }
+    }
 
     /** Returns the refusal of the first verdict that is {@link Doubtful}. */
     static Optional<Reason> firstDoubt(List<MembersProof> verdicts) {

@@ -7,14 +7,17 @@ import dev.holdfast.eviction.EvictionFindings;
 import dev.holdfast.eviction.volume.StorageDoubt;
 import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.reason.FactRemedy;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
+import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.RiskRemedy;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.GroupBounds;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.DatabaseFacts;
+import dev.holdfast.view.DiskFacts;
+import dev.holdfast.view.HostPathVolume;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.VolumeRetention;
 import dev.holdfast.view.VolumeState;
@@ -41,12 +44,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A pod with a new volume is Ready long before it has copied all data. For example, if two of
  * three Cassandra pods got new volumes an hour ago, the third may be the only one with all data. So
- * the data must also be there without each member that {@link #doubtAbout} names.
+ * the data must also be there without each member that {@link #doubtAbout} names. Each {@link
+ * LostDisk} is proven by itself.
  */
 public final class ProvingMembers {
     private static final long DAY = DataVolume.TIME_TO_FILL.toSeconds();
 
-    /** Why a Ready member may lack data. Each text follows "the volumes of" some members. */
+    /** Why a Ready member may lack data. Each text follows the disks of some members. */
     private enum Doubt {
         NEVER_FILLED("are younger, and the database copies no older data to a new member"),
         NEW("are less than a day old"),
@@ -62,7 +66,7 @@ public final class ProvingMembers {
     private final GroupState state;
     private final ClusterView view;
     private final List<PodState> emptied;
-    private final List<MemberTimes> emptiedTimes;
+    private final List<LostDisk> disks;
     private final List<PodState> counted = new ArrayList<>();
 
     /** By name, why a member that has the data now will not keep it. */
@@ -79,7 +83,7 @@ public final class ProvingMembers {
         this.state = state;
         this.view = state.context().view();
         this.emptied = emptied;
-        this.emptiedTimes = emptied.stream().map(this::timesOf).toList();
+        this.disks = LostDisk.of(state, emptied);
         for (PodState pod : state.members()) {
             if (stays(pod) && hasDataNow(pod)) {
                 whyLeaving(pod)
@@ -97,6 +101,34 @@ public final class ProvingMembers {
      */
     public static List<MembersProof> of(
             ClusterView view, PodState member, Optional<Predicate<String>> replaced, Instant now) {
+        return of(view, member, replaced, now, _ -> true);
+    }
+
+    /**
+     * Returns the verdicts for one disk of a member.
+     *
+     * @param hostPath its path; empty for the member's claims
+     */
+    public static List<MembersProof> ofDisk(
+            ClusterView view,
+            PodState member,
+            Optional<String> hostPath,
+            Predicate<String> replaced,
+            Instant now) {
+        return of(
+                view,
+                member,
+                Optional.of(replaced),
+                now,
+                disk -> disk.hostPath().map(HostPathVolume::path).equals(hostPath));
+    }
+
+    private static List<MembersProof> of(
+            ClusterView view,
+            PodState member,
+            Optional<Predicate<String>> replaced,
+            Instant now,
+            Predicate<LostDisk> asked) {
         EvictionFindings findings = new EvictionFindings();
         List<MembersProof> verdicts = new ArrayList<>();
         JudgedGroups.ofMember(
@@ -107,7 +139,7 @@ public final class ProvingMembers {
                 group ->
                         verdicts.add(
                                 new ProvingMembers(group.replacing(replaced), List.of(member))
-                                        .verdict()));
+                                        .verdict(asked)));
         if (findings.hasReasons()) {
             verdicts.add(new MembersProof.Unreliable(findings.answer()));
         }
@@ -115,6 +147,10 @@ public final class ProvingMembers {
     }
 
     MembersProof verdict() {
+        return verdict(_ -> true);
+    }
+
+    private MembersProof verdict(Predicate<LostDisk> asked) {
         Result data = bounds.result(state.now(Operation.Data));
         if (data != Result.HOLD) {
             return data == Result.FAIL
@@ -125,53 +161,92 @@ public final class ProvingMembers {
         if (!reliable.allowed()) {
             return new MembersProof.Unreliable(reliable);
         }
-        SortedMap<Doubt, List<String>> doubts = new TreeMap<>();
-        List<PodState> filled = new ArrayList<>();
-        for (PodState pod : counted) {
-            doubtAbout(pod)
-                    .ifPresentOrElse(
-                            doubt ->
-                                    doubts.computeIfAbsent(doubt, _ -> new ArrayList<>())
-                                            .add(pod.name()),
-                            () -> filled.add(pod));
-        }
-        if (!doubts.isEmpty() && !keepData(filled)) {
-            return new MembersProof.Doubtful(refusal(doubts));
+        List<MembersProof.Proven> proofs = new ArrayList<>();
+        for (LostDisk disk :
+                disks.stream().anyMatch(asked) ? disks.stream().filter(asked).toList() : disks) {
+            MembersProof proof = verdictOn(disk);
+            if (!(proof instanceof MembersProof.Proven proven)) {
+                return proof;
+            }
+            proofs.add(proven);
         }
         if (state.lack().isPresent()
                 || (state.reported().isEmpty()
                         && !state.context().role().doubtOf(Result.HOLD).isEmpty())) {
             return new MembersProof.Unconfirmed();
         }
+        return MembersProof.Proven.all(proofs);
+    }
+
+    private MembersProof verdictOn(LostDisk disk) {
+        List<PodState> sharing =
+                counted.stream().filter(pod -> disk.isSharedBy(state.context(), pod)).toList();
+        if (disk.isRuledOut(state.context())
+                || (sharing.size() < counted.size() && !keepData(sharing))) {
+            return new MembersProof.Doubtful(unshared(disk));
+        }
+        SortedMap<Doubt, List<String>> doubts = new TreeMap<>();
+        List<PodState> filled = new ArrayList<>();
+        List<String> trusted = new ArrayList<>();
+        for (PodState pod : sharing) {
+            Optional<Doubt> doubt = doubtAbout(pod, disk);
+            if (doubt.isEmpty()) {
+                filled.add(pod);
+            } else if (isChecked(pod, disk)) {
+                filled.add(pod);
+                trusted.add(pod.key());
+            } else {
+                doubts.computeIfAbsent(doubt.get(), _ -> new ArrayList<>()).add(pod.name());
+            }
+        }
+        if (!doubts.isEmpty() && !keepData(filled)) {
+            return new MembersProof.Doubtful(refusal(doubts, disk));
+        }
         return new MembersProof.Proven(
                 keysOfCurrent(filled),
                 keepData(filled.stream().filter(this::isReportedCurrent).toList()),
-                names(doubts));
+                names(doubts),
+                trusted);
     }
 
-    /**
-     * Returns why a member that counts may lack data, unless a report or the user vouches for it.
-     */
-    private Optional<Doubt> doubtAbout(PodState pod) {
-        MemberTimes its = timesOf(pod);
-        DatabaseFacts facts = view.facts(pod.namespace());
+    /** Whether a member's disk was there when the user gave {@code --trust-new-volumes}. */
+    private boolean isChecked(PodState pod, LostDisk disk) {
+        MemberTimes its = disk.timesOf(state.context(), pod);
         // The time of a wipe is from the clock of the drain's user, that of a pod from the API
         // server.
         long existsSince = Math.max(its.start(), its.wiped() ? pod.created() : 0);
-        if (isReportedCurrent(pod) || existsSince <= facts.accepted().checkedUntil()) {
+        return existsSince <= view.facts(pod.namespace()).accepted().checkedUntil();
+    }
+
+    /**
+     * Returns why a member that counts may lack the data of a disk, unless a report vouches for it.
+     */
+    private Optional<Doubt> doubtAbout(PodState pod, LostDisk disk) {
+        MemberTimes its = disk.timesOf(state.context(), pod);
+        if (isReportedCurrent(pod) || its.start() <= 0) {
             return Optional.empty();
         }
-        if (facts.disks().unfilledPods().contains(pod.name())
-                && emptiedTimes.stream()
+        DiskFacts facts = view.facts(pod.namespace()).disks();
+        long now = view.time().getEpochSecond();
+        // Data from before the retention is deleted anyway.
+        List<MemberTimes> lost =
+                disk.owners().stream()
+                        .filter(owner ->
+                                its.start()
+                                        > now - facts.retention().getOrDefault(owner.name(), now))
+                        .map(owner -> disk.timesOf(state.context(), owner))
+                        .toList();
+        if (facts.unfilledPods().contains(pod.name())
+                && lost.stream()
                         .anyMatch(old ->
                                 isLater(its.start(), old.start())
                                         || isLater(its.volumeCreated(), old.volumeCreated()))) {
             return Optional.of(Doubt.NEVER_FILLED);
         }
-        if (its.start() > view.time().getEpochSecond() - DAY) {
+        if (its.start() > now - DAY) {
             return Optional.of(Doubt.NEW);
         }
-        return emptiedTimes.stream()
+        return lost.stream()
                         .anyMatch(old ->
                                 isLater(its.start(), old.firstData())
                                         && downSince(old) < its.start() + DAY)
@@ -194,13 +269,41 @@ public final class ProvingMembers {
                 : old.firstData();
     }
 
-    private Reason refusal(SortedMap<Doubt, List<String>> doubts) {
+    private Reason unshared(LostDisk disk) {
+        PodState owner = disk.owners().getFirst();
+        List<Remedy> remedies =
+                new ArrayList<>(
+                        List.of(
+                                new Remedy.InWords(
+                                        "copy the data to another place, and remove the hostPath from the pod"),
+                                new FactRemedy.DescribeHostPath(
+                                        owner.namespace(), owner.workload())));
+        if (state.replaced().isPresent()) {
+            remedies.add(
+                    new RiskRemedy.AcceptLossWithNode(List.of(AcceptedPauses.nameForLoss(owner))));
+        }
+        return Reason.of(
+                ReasonCode.LAST_COPY,
+                "%s may have the only copy of the data in its hostPath %s: %s"
+                        .formatted(
+                                owner.key(),
+                                disk.hostPath().orElseThrow().path(),
+                                disk.isRuledOut(state.context())
+                                        ? "the policy's volume.claims says that the database keeps its data elsewhere"
+                                        : "too few other members mount that path, or a hostPath of that name"),
+                remedies);
+    }
+
+    private Reason refusal(SortedMap<Doubt, List<String>> doubts, LostDisk disk) {
         List<String> names = names(doubts);
         String why =
                 doubts.entrySet().stream()
                         .map(doubt ->
-                                "the volumes of %s %s"
+                                "the %s of %s %s"
                                         .formatted(
+                                                disk.hostPath().isPresent()
+                                                        ? "hostPaths"
+                                                        : "volumes",
                                                 Wording.names(
                                                         doubt.getValue().stream()
                                                                 .sorted()
@@ -209,10 +312,16 @@ public final class ProvingMembers {
                         .collect(Collectors.joining("; "));
         return Reason.of(
                 ReasonCode.LAST_COPY,
-                "%s may have the last full copy of its data: %s, and no report calls them current"
+                "%s may have the last full copy of its data%s: %s, and no report calls them current"
                         .formatted(
                                 Wording.names(
-                                        emptied.stream().map(PodState::key).sorted().toList()),
+                                        disk.owners().stream()
+                                                .map(PodState::key)
+                                                .sorted()
+                                                .toList()),
+                                disk.hostPath()
+                                        .map(path -> " in the hostPath " + path.path())
+                                        .orElse(""),
                                 why),
                 List.of(
                         doubts.containsKey(Doubt.NEVER_FILLED)
@@ -266,7 +375,10 @@ public final class ProvingMembers {
                         && whyLeaving(pod).isEmpty()
                         && (hasDataNow(pod)
                                 || (new DeletedData(state).hasOwnVolume(pod)
-                                        && doubtAbout(pod).isEmpty()
+                                        && disks.stream()
+                                                .allMatch(disk ->
+                                                        doubtAbout(pod, disk).isEmpty()
+                                                                || isChecked(pod, disk))
                                         && dataOf(pod).stream().noneMatch(DataVolume::unbound))));
     }
 
@@ -322,10 +434,6 @@ public final class ProvingMembers {
     private boolean runsOrStoresOn(PodState pod, Predicate<String> nodes) {
         return pod.node().filter(nodes).isPresent()
                 || MemberDisks.lieOn(view, state.context().firstRole(pod), pod, nodes);
-    }
-
-    private MemberTimes timesOf(PodState pod) {
-        return MemberTimes.of(view, state.context().firstRole(pod), pod);
     }
 
     private List<DataVolume> dataOf(PodState pod) {

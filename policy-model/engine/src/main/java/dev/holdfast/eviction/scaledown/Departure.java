@@ -52,6 +52,23 @@ public sealed interface Departure {
     }
 
     /**
+     * The StatefulSet controller deletes all old pods at once, for the strategy {@code Recreate}.
+     *
+     * @param revision the revision of the new pods
+     */
+    record Recreated(String revision) implements Departure {
+        @Override
+        public EvictionAnswer ask(ClusterView view, PodState pod, Instant now) {
+            return Restart.ofAllPods(view, pod, revision, now);
+        }
+
+        @Override
+        public boolean meetsBudgets(boolean exempted) {
+            return false;
+        }
+    }
+
+    /**
      * The pod stays stopped until a person removes an annotation; see {@link Parking}.
      *
      * @param with the names of the members of its namespace that are parked at the same time

@@ -2,12 +2,16 @@ package dev.holdfast.eviction.storage;
 
 import dev.holdfast.eviction.members.DrainedPods;
 import dev.holdfast.replica.HostData;
+import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.HostPathVolume;
 import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.NamedPlaces;
 import dev.holdfast.view.NodeAffinity;
+import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatefulSetState;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -19,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds who keeps data in the hostPaths of a node: the pods that run there or wait for it, and the
@@ -55,6 +60,9 @@ public final class NodeHostPaths {
     /** The pods with data in a hostPath that are Pending, and may run on several nodes. */
     private final List<PodState> withoutNode = new ArrayList<>();
 
+    /** The pods with data in a hostPath that were created within the last day. */
+    private final List<PodState> recent = new ArrayList<>();
+
     NodeHostPaths(ClusterView view) {
         this.view = view;
         view.forEachPod(this::addPod);
@@ -90,11 +98,62 @@ public final class NodeHostPaths {
                 .toList();
     }
 
+    /**
+     * Returns warnings about hostPaths that are lost with a node, and are not known to hold data.
+     */
+    List<String> warnings(String node) {
+        List<String> warnings = new ArrayList<>();
+        for (PodState pod : view.podsOn(node)) {
+            List<String> paths =
+                    HostPathVolume.paths(
+                            HostData.neededBy(view, pod).stream()
+                                    .filter(volume -> !volume.isDevice())
+                                    .toList());
+            if (!paths.isEmpty() && !pod.finished() && !isOfStorage(pod)) {
+                warnings.add(
+                        "%s mounts the hostPath %s, which is lost with %s. Holdfast does not count it as data, so check that you can restore it"
+                                .formatted(pod.key(), Wording.names(paths), node));
+            }
+        }
+        List<String> gone = mayHaveLeft(node);
+        if (!gone.isEmpty()) {
+            warnings.add(
+                    "%s may have run on %s until it was drained. If so, the data in its hostPath is still there, and is lost"
+                            .formatted(Wording.names(gone), node));
+        }
+        return warnings;
+    }
+
+    private boolean isOfStorage(PodState pod) {
+        return view.storageSystems().stream()
+                .flatMap(system -> system.hosts().stream())
+                .anyMatch(hosts -> hosts.namespace().equals(pod.namespace()));
+    }
+
+    /** Nothing records where a pod's predecessor ran, but a cordon hints at a drain. */
+    private List<String> mayHaveLeft(String name) {
+        @Nullable NodeState node = view.node(name);
+        return node == null || node.schedulable()
+                ? List.of()
+                : recent.stream()
+                        .filter(pod ->
+                                DrainedPods.presentOrAwaitedNode(view, pod)
+                                                .filter(name::equals)
+                                                .isEmpty()
+                                        && pod.constraints().affinity().matches(node))
+                        .map(PodState::key)
+                        .sorted()
+                        .toList();
+    }
+
     private void addPod(PodState pod) {
         if (pod.needs().hostPaths().isEmpty() || pod.finished()) {
             return;
         }
         boolean hasData = !HostData.of(view, pod).isEmpty();
+        if (hasData && pod.created() > view.time().minus(Duration.ofDays(1)).getEpochSecond()) {
+            recent.add(pod);
+        }
         Optional<String> node = DrainedPods.presentOrAwaitedNode(view, pod);
         if (node.isEmpty() && hasData) {
             withoutNode.add(pod);

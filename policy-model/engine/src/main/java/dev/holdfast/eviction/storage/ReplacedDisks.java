@@ -26,8 +26,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -82,21 +80,25 @@ final class ReplacedDisks {
     /** Returns an entry for each hostPath with data on a node. */
     List<ReplacedHostPath> hostPathsOn(String node, Predicate<String> replaced) {
         return hostPaths.on(node).stream()
-                .flatMap(writer -> {
-                    Optional<Clearance> clearance = clearance(writer, replaced);
-                    return writer.paths().stream()
-                            .map(path -> new ReplacedHostPath(node, path, writer.key(), clearance));
-                })
+                .flatMap(writer ->
+                        writer.paths().stream()
+                                .map(path ->
+                                        new ReplacedHostPath(
+                                                node,
+                                                path,
+                                                writer.key(),
+                                                clearance(writer, path, replaced))))
                 .distinct()
                 .toList();
     }
 
-    private Optional<Clearance> clearance(NodeHostPaths.Writer writer, Predicate<String> replaced) {
+    private Optional<Clearance> clearance(
+            NodeHostPaths.Writer writer, String path, Predicate<String> replaced) {
         return writer.accepted()
                 ? Optional.of(new ReplacedCopy.LossAccepted())
                 : writer.pod()
                         .filter(pod -> MemberDisks.firstRoles(view, pod).findAny().isPresent())
-                        .flatMap(member -> ofMembers(List.of(member), replaced));
+                        .flatMap(member -> ofMembers(List.of(member), Optional.of(path), replaced));
     }
 
     /** As {@link ReplacedImages#on}. */
@@ -107,7 +109,7 @@ final class ReplacedDisks {
     /** Returns why a volume's copy may be destroyed, or empty if nothing says so. */
     private Optional<Clearance> clearance(VolumeState volume, Predicate<String> replaced) {
         if (isLeftToMembers(volume, replaced)) {
-            return ofMembers(view.usersOf(volume.name()), replaced);
+            return ofMembers(view.usersOf(volume.name()), Optional.empty(), replaced);
         }
         return stated(volume, replaced).filter(reason -> doubtOf(reason, volume).allowed());
     }
@@ -134,26 +136,31 @@ final class ReplacedDisks {
         return members > 0 && members == view.usersOf(volume.name()).size();
     }
 
-    /** Returns why the data of some members may be destroyed, or empty if nothing says so. */
-    private Optional<Clearance> ofMembers(List<PodState> users, Predicate<String> replaced) {
+    /**
+     * Returns why the data of some members may be destroyed, or empty if nothing says so.
+     *
+     * @param hostPath where the data is; empty for their claims
+     */
+    private Optional<Clearance> ofMembers(
+            List<PodState> users, Optional<String> hostPath, Predicate<String> replaced) {
         if (users.stream().allMatch(this::isLossAccepted)) {
             return Optional.of(new ReplacedCopy.LossAccepted());
         }
-        Set<String> members = new TreeSet<>();
-        boolean reported = true;
+        List<MembersProof.Proven> proofs = new ArrayList<>();
         for (PodState pod : users) {
             for (MembersProof proof :
                     isLossAccepted(pod)
                             ? List.<MembersProof>of()
-                            : ProvingMembers.of(view, pod, Optional.of(replaced), now)) {
+                            : ProvingMembers.ofDisk(view, pod, hostPath, replaced, now)) {
                 if (!(proof instanceof MembersProof.Proven proven)) {
                     return Optional.empty();
                 }
-                members.addAll(proven.members());
-                reported &= proven.reported();
+                proofs.add(proven);
             }
         }
-        return Optional.of(new ReplacedCopy.OtherMembers(List.copyOf(members), reported));
+        MembersProof.Proven all = MembersProof.Proven.all(proofs);
+        return Optional.of(
+                new ReplacedCopy.OtherMembers(all.members(), all.reported(), all.trusted()));
     }
 
     private Optional<String> hostWithAllWrites(VolumeState volume, Predicate<String> replaced) {
@@ -188,6 +195,7 @@ final class ReplacedDisks {
         waiting.getOrDefault(node, List.of()).forEach(emptied);
         EvictionFindings findings = new EvictionFindings();
         findings.add(images.lose(node, replaced));
+        hostPaths.warnings(node).forEach(findings::lose);
         for (VolumeState volume : disks.on(node)) {
             losingMembers(volume, replaced).forEach(emptied);
             if (isLeftToMembers(volume, replaced)) {
@@ -233,10 +241,16 @@ final class ReplacedDisks {
             }
         }
         for (NodeHostPaths.Writer writer : hostPaths.on(node)) {
+            List<String> unproven =
+                    writer.paths().stream()
+                            .filter(path -> clearance(writer, path, replaced).isEmpty())
+                            .toList();
             String data =
                     "the data of %s in the hostPath %s"
-                            .formatted(writer.key(), Wording.names(writer.paths()));
-            if (clearance(writer, replaced).isEmpty()) {
+                            .formatted(
+                                    writer.key(),
+                                    Wording.names(unproven.isEmpty() ? writer.paths() : unproven));
+            if (!unproven.isEmpty()) {
                 findings.unknown(
                         "%s would be lost with %s, and nothing says that it exists elsewhere"
                                 .formatted(data, node),

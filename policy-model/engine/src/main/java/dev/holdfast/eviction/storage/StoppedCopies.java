@@ -103,7 +103,9 @@ public final class StoppedCopies {
     private static Copy stopped(Copy copy) {
         Copy stale = copy.as(Copy.State.Stale);
         boolean doubtful = copy.state() == Copy.State.Unknown && copy.past().wiped() > 0;
-        return (copy.serves() || doubtful) && copy.standing() == Copy.Standing.USUAL
+        return (copy.serves() || doubtful)
+                        && (copy.standing() == Copy.Standing.USUAL
+                                || copy.standing() == Copy.Standing.DISPUTED)
                 ? stale.with(Copy.Standing.SUPPOSED_STOPPED)
                 : stale;
     }

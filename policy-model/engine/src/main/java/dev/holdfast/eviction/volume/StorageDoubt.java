@@ -22,7 +22,22 @@ public final class StorageDoubt {
      * otherwise a yes.
      */
     public static EvictionAnswer ofCopies(ClusterView view, VolumeState volume) {
-        return ofRecord(view).and(ofUpdates(view, volume));
+        return ofRecord(view).and(ofUpdates(view, volume)).and(ofDispute(view, volume));
+    }
+
+    private static EvictionAnswer ofDispute(ClusterView view, VolumeState volume) {
+        return volume.copies() instanceof VolumeState.Copies.Listed listed
+                        && listed.copies().stream()
+                                .anyMatch(copy ->
+                                        copy.standing() == VolumeState.Copy.Standing.DISPUTED)
+                ? EvictionAnswer.unknown(
+                        "which copies of %s have all writes is unknown: %s calls the volume degraded, although all its copies look current"
+                                .formatted(
+                                        VolumeRepair.subject(view, volume.name()), listed.system()),
+                        List.of(
+                                new Remedy.InWords(
+                                        "wait until the volume is healthy, for example after an upgrade of the storage system has ended")))
+                : EvictionAnswer.ALLOWED;
     }
 
     /**

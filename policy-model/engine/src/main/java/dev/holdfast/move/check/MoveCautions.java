@@ -25,14 +25,16 @@ public record MoveCautions(ClusterView view, PodState pod, Instant now) {
                         .flatMap(policy -> policy.rolesOf(pod).stream().map(policy.roles()::get))
                         .toList();
         List<String> cautions = new ArrayList<>();
-        List<String> doubtful =
-                ProvingMembers.of(view, pod, Optional.empty(), now).stream()
-                        .flatMap(proof ->
-                                proof instanceof MembersProof.Proven proven
-                                        ? proven.doubtful().stream()
-                                        : Stream.empty())
-                        .distinct()
-                        .toList();
+        MembersProof.Proven proven =
+                MembersProof.Proven.all(
+                        ProvingMembers.of(view, pod, Optional.empty(), now).stream()
+                                .flatMap(proof ->
+                                        proof instanceof MembersProof.Proven one
+                                                ? Stream.of(one)
+                                                : Stream.empty())
+                                .toList());
+        List<String> doubtful = proven.doubtful();
+        MembersProof.Proven.trustText(proven.trusted()).ifPresent(cautions::add);
         if (view.facts(pod.namespace()).disks().unfilledPods().contains(pod.name())) {
             cautions.add(
                     "The database does not copy the older data to its new volumes, so only other members will have that.");

@@ -339,8 +339,9 @@ class InstallationKT {
     @CsvSource({
         "1.33.4,,true",
         "1.37.2,,true",
-        "1.38.0,,false",
-        "1.38.0,tag=v1.37.2,true",
+        "1.38.0,,true",
+        "1.39.0,,false",
+        "1.39.0,tag=v1.38.0,true",
         "1.37.2,tag=stable,false"
     })
     void onlyAKubeSchedulerThatIsKnownToHaveTheFeatureGateGetsIt(
