@@ -329,7 +329,8 @@ final class LastWrites {
                                                                 disk.member.equals(member))))
                 && starts.getMax() < dayAgo
                 && (questions.databases().view().facts(NAMESPACE).disks().unfilledPods().isEmpty()
-                        || starts.getMax() == starts.getMin());
+                        || (starts.getMax() == starts.getMin()
+                                && disks.stream().map(created::get).distinct().count() == 1));
     }
 
     private long startOf(Disk disk) {
