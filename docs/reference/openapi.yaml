@@ -9,6 +9,12 @@ paths:
     post:
       operationId: createPlacementReview
       summary: "Where would members run, and what would their data survive?"
+      parameters:
+      - name: namespace
+        in: query
+        description: The namespace of the posted objects that name none.
+        schema:
+          type: string
       requestBody:
         description: The question.
         content:
@@ -202,7 +208,7 @@ components:
               type: object
               x-kubernetes-preserve-unknown-fields: true
             apply:
-              description: "An object or a List of objects that are taken as applied: StatefulSets, Deployments, Jobs, Pods, resources of CloudNativePG, Strimzi and ECK, ConfigMaps, policies, nodes, StorageClasses or claims."
+              description: "An object or a List of objects that are taken as applied: StatefulSets, Deployments, Jobs, Pods, resources of CloudNativePG, Strimzi, ECK, Zalando's postgres-operator and the Prometheus operator, ConfigMaps, policies, nodes, StorageClasses or claims."
               type: object
               x-kubernetes-preserve-unknown-fields: true
             replicas:

@@ -172,7 +172,7 @@ final class EvictionHookTest {
         assertThat(state.park("0,1", "Parallel").answer().message())
                 .isEqualTo(
                         "HF4001: ns/p (db) would lose Reads and Writes: 1 member short; let db-1 run:"
-                                + " kubectl annotate statefulset db -n ns --overwrite holdfast.dev/parked=0");
+                                + " kubectl annotate statefulset db -n ns --overwrite holdfast.dev/parked=0 --field-manager=holdfast-user");
         assertThat(allowed(state.park("0", "Parallel"))).isTrue();
         assertThat(state.park("0", "Parallel").warnings())
                 .singleElement()

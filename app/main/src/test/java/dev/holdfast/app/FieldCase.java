@@ -21,7 +21,7 @@ public record FieldCase(Path folder, JsonNode fields) {
     static final List<String> WORST_FIRST = List.of("none", "no", "unknown", "restart", "yes");
     private static final Path ALL = Path.of("src/test/resources/field");
 
-    static Stream<FieldCase> all() throws IOException {
+    public static Stream<FieldCase> all() throws IOException {
         Pattern wanted = Pattern.compile(System.getProperty("holdfast.cases", ""));
         List<FieldCase> cases = new ArrayList<>();
         try (Stream<Path> folders = Files.list(ALL)) {
@@ -55,7 +55,7 @@ public record FieldCase(Path folder, JsonNode fields) {
     }
 
     /** The command, with its files as this JVM finds them. */
-    List<String> command() {
+    public List<String> command() {
         Path directory = folder.resolve(fields.path("folder").asString(""));
         return texts("command").stream()
                 .map(word ->

@@ -18,10 +18,13 @@ import io.vertx.core.http.WebSocketClientOptions;
 import io.vertx.core.net.ClientOptionsBase;
 import io.vertx.ext.web.client.WebClientOptions;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.json.JsonMapper;
@@ -127,12 +130,36 @@ public final class ClusterClient {
     static final class PlainObject extends ValueDeserializer<Object> {
         @Override
         public Object deserialize(JsonParser parser, DeserializationContext context) {
-            GenericKubernetesResource object =
-                    context.readValue(parser, GenericKubernetesResource.class);
+            GenericKubernetesResource object = new GenericKubernetesResource();
+            for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+                boolean absent = parser.nextToken() == JsonToken.VALUE_NULL;
+                switch (absent ? "" : name) {
+                    case "" -> {}
+                    case "apiVersion" -> object.setApiVersion(parser.getString());
+                    case "kind" -> object.setKind(parser.getString());
+                    // The API server sends the kind before the metadata.
+                    case "metadata" ->
+                            object.setMetadata(
+                                    ObjectTree.hasManagedFields(object.getKind())
+                                            ? withManagedFields(context.readTree(parser), context)
+                                            : context.readValue(parser, ObjectMeta.class));
+                    default ->
+                            object.setAdditionalProperty(
+                                    name, context.readValue(parser, Object.class));
+                }
+            }
             // A watch must know its end (410 Gone) from an object.
             return "Status".equals(object.getKind()) && "v1".equals(object.getApiVersion())
                     ? JsonMapper.shared().convertValue(object, Status.class)
                     : object;
+        }
+
+        private static ObjectMeta withManagedFields(JsonNode tree, DeserializationContext context) {
+            ObjectMeta metadata = context.readTreeAsValue(tree, ObjectMeta.class);
+            metadata.setAdditionalProperty(
+                    ObjectTree.MANAGED_FIELDS,
+                    context.readTreeAsValue(tree.get(ObjectTree.MANAGED_FIELDS), List.class));
+            return metadata;
         }
     }
 

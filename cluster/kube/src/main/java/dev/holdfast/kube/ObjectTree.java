@@ -26,7 +26,14 @@ metadata.ownerReferences apiVersion blockOwnerDeletion uid
 """)
                     .at("metadata");
 
+    static final String MANAGED_FIELDS = "managedFields";
+
     private ObjectTree() {}
+
+    /** Only they show that a server-side apply has taken a generated policy over. */
+    static boolean hasManagedFields(@Nullable String kind) {
+        return "DataPlacementPolicy".equals(kind);
+    }
 
     /**
      * The same tree as {@link #of} makes, from the start of an object. A null is an absent field.
@@ -40,7 +47,9 @@ metadata.ownerReferences apiVersion blockOwnerDeletion uid
                     value(
                             parser,
                             parser.nextToken(),
-                            name.equals("metadata") ? METADATA : unread.at(name)));
+                            name.equals("metadata") && !hasManagedFields(resource.kind())
+                                    ? METADATA
+                                    : unread.at(name)));
         }
         tree.put("apiVersion", resource.apiVersion());
         tree.put("kind", resource.kind());
@@ -95,6 +104,7 @@ metadata.ownerReferences apiVersion blockOwnerDeletion uid
         put(tree, "deletionTimestamp", meta.getDeletionTimestamp());
         put(tree, "labels", meta.getLabels());
         put(tree, "annotations", meta.getAnnotations());
+        put(tree, MANAGED_FIELDS, meta.getAdditionalProperties().get(MANAGED_FIELDS));
         List<OwnerReference> owners = meta.getOwnerReferences();
         if (owners != null && !owners.isEmpty()) {
             tree.put("ownerReferences", owners.stream().map(ObjectTree::owner).toList());

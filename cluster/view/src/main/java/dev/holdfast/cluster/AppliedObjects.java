@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -66,8 +65,6 @@ public final class AppliedObjects implements ObjectSink {
     private final Map<ObjectId, Database> databases = new TreeMap<>();
     private final Map<ObjectId, WorkloadManifest> workloads = new LinkedHashMap<>();
     private final Map<ObjectId, ManifestObject> accounts = new LinkedHashMap<>();
-    private final Set<String> otherKinds = new TreeSet<>();
-    private Optional<UnrenderedKind> unrendered = Optional.empty();
     private final Renderings renderings = new Renderings();
     private final List<DumpFinding> errors = new ArrayList<>();
     private final List<DumpFinding> warnings = new ArrayList<>();
@@ -97,21 +94,27 @@ public final class AppliedObjects implements ObjectSink {
             Map<String, Object> placed = placed(object, id);
             ObjectId named = named(placed);
             Use use = read(named, placed).orElseGet(() -> keep(placed, file, line));
-            // A sample of the object's pods: from its template, or guessed for another kind.
+            // A sample of the object's pods: from its template.
             Optional<PodState> pod =
                     use == Use.unrelated
-                            ? UnplannedPods.guess(named, placed)
+                            ? (UnrenderedKind.has(id.group(), id.kind())
+                                    ? UnplannedPods.ofChart(named, placed)
+                                    : UnplannedPods.ofTemplate(named, placed))
                             : Optional.ofNullable(workloads.get(named))
                                     .map(WorkloadManifest::example);
-            // Such objects make or limit pods, so the answer must say that it leaves them out.
+            // Such objects may make or limit pods, so the answer must say that it leaves them out.
             if (use == Use.unrelated
                     && (pod.isPresent()
+                            || UnplannedPods.isUnknown(id)
                             || id.kind().equals("RuntimeClass")
                             || UnrenderedKind.has(id.group(), id.kind()))) {
                 use = Use.unplanned;
                 objects.add(placed);
             }
-            renderings.add(named, placed, use == Use.planned || pod.isPresent());
+            renderings.add(
+                    named,
+                    placed,
+                    use == Use.planned || pod.isPresent() || UnplannedPods.isOfDatabase(id));
             accounts.put(
                     named,
                     new ManifestObject(
@@ -193,25 +196,17 @@ public final class AppliedObjects implements ObjectSink {
         if (id.type().equals("ConfigMap") || id.group().contains(".")) {
             resources.put(id, object);
         }
-        Operators.databaseOf(object)
-                .ifPresentOrElse(
-                        database -> {
-                            // Throws if the resource has no name.
-                            var _ = Field.root(object).at("metadata").at("name").requiredText();
-                            databases
-                                    .computeIfAbsent(
-                                            database,
-                                            _ -> new Database(file, line, new TreeMap<>()))
-                                    .resources
-                                    .put(id, object);
-                        },
-                        () -> {
-                            otherKinds.add(id.kind());
-                            if (UnrenderedKind.has(id.group(), id.kind())) {
-                                unrendered = unrendered.or(() -> UnrenderedKind.of(id.kind()));
-                            }
-                        });
-        return Operators.databaseOf(object).isPresent() ? Use.planned : Use.unrelated;
+        Optional<ObjectId> database = Operators.databaseOf(object);
+        if (database.isEmpty()) {
+            return Use.unrelated;
+        }
+        // Throws if the resource has no name.
+        var _ = Field.root(object).at("metadata").at("name").requiredText();
+        databases
+                .computeIfAbsent(database.get(), _ -> new Database(file, line, new TreeMap<>()))
+                .resources
+                .put(id, object);
+        return Use.planned;
     }
 
     @Override
@@ -281,21 +276,6 @@ public final class AppliedObjects implements ObjectSink {
     /** Returns the databases that operators would make of the custom resources. */
     public Set<ObjectId> databases() {
         return Collections.unmodifiableSet(databases.keySet());
-    }
-
-    /**
-     * Returns the kinds of the objects that are no workload, change or operator's database; sorted.
-     */
-    public List<String> otherKinds() {
-        return List.copyOf(otherKinds);
-    }
-
-    /**
-     * Returns the first kind that stands for manifests which were not given, such as a
-     * Kustomization.
-     */
-    public Optional<UnrenderedKind> unrendered() {
-        return unrendered;
     }
 
     /**

@@ -27,7 +27,7 @@ roles:
   - from:
     - when: copies above 1
       says: "shards that no Kubernetes object shows, and whose last writes a failover can lose"
-      role: {uncertain: {as: WorstCase, because: nothing shows which pods hold the same shard}}
+      role: {uncertain: {as: WorstCase, because: 'nothing shows which pods hold the same shard. Redis pairs them after scheduling, so no placement can separate them; the reporter redis-cluster reads the pairs'}}
 - when: {holds: copies above 1}
   role:
     name: masters

@@ -21,7 +21,7 @@ public interface BudgetRemedy extends Remedy {
     record EditBudget(String namespace, String budget) implements BudgetRemedy {
         @Override
         public String action() {
-            return "all its pods are Ready, so let it allow more evictions";
+            return "all its pods are Ready, so let it allow more evictions" + Kubectl.OR_COMMIT;
         }
 
         @Override
@@ -34,7 +34,8 @@ public interface BudgetRemedy extends Remedy {
     record LoosenBudget(String namespace, String budget) implements BudgetRemedy {
         @Override
         public String action() {
-            return "let the budget allow one eviction: raise maxUnavailable, lower minAvailable, or run more pods than minAvailable; if an operator owns the budget, do that in the operator's resource";
+            return "let the budget allow one eviction: raise maxUnavailable, lower minAvailable, or run more pods than minAvailable; if an operator owns the budget, do that in the operator's resource"
+                    + Kubectl.OR_COMMIT;
         }
 
         @Override
@@ -47,7 +48,8 @@ public interface BudgetRemedy extends Remedy {
     record EvictUnready(String namespace, String budget) implements BudgetRemedy {
         @Override
         public String action() {
-            return "repair its pods, or let the budget evict those that are not Ready";
+            return "repair its pods, or let the budget evict those that are not Ready"
+                    + Kubectl.OR_COMMIT;
         }
 
         @Override

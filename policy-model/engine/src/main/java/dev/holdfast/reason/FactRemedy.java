@@ -28,7 +28,8 @@ public interface FactRemedy extends Remedy {
                             kind.toLowerCase(Locale.ROOT),
                             name,
                             "--overwrite",
-                            WellKnown.STORED + "=" + WellKnown.STORED_OUTSIDE));
+                            WellKnown.STORED + "=" + WellKnown.STORED_OUTSIDE,
+                            Kubectl.FIELD_MANAGER));
         }
     }
 

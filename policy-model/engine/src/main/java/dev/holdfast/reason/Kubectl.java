@@ -7,6 +7,15 @@ public final class Kubectl {
     /** kubectl 1.33 waits forever if a successor has the name by the time its watch begins. */
     private static final String NO_WAIT = " --wait=false";
 
+    /**
+     * Flux removes the labels and annotations of kubectl's own field managers from the objects that
+     * it applies, and keeps those of other managers.
+     */
+    public static final String FIELD_MANAGER = "--field-manager=holdfast-user";
+
+    /** Ends the advice to change a field that a manifest sets. No field manager makes that last. */
+    public static final String OR_COMMIT = " (under Flux or Argo CD, commit this change instead)";
+
     private Kubectl() {}
 
     /** A verb on one object of a namespace. */
@@ -71,12 +80,19 @@ public final class Kubectl {
         String annotation = WellKnown.PARKED + (ordinals.isEmpty() ? "-" : "=" + ordinals);
         return of(namespace, "annotate", "statefulset", statefulSet)
                 + " "
-                + ShellCommand.of("--overwrite", annotation);
+                + ShellCommand.of("--overwrite", annotation, FIELD_MANAGER);
     }
 
     /** Sets an annotation of an object such as {@code statefulset/db}. */
     public static String annotate(String namespace, String object, String annotation) {
         return ShellCommand.of(
-                "kubectl", "annotate", "--overwrite", object, "-n", namespace, annotation);
+                "kubectl",
+                "annotate",
+                "--overwrite",
+                object,
+                "-n",
+                namespace,
+                annotation,
+                FIELD_MANAGER);
     }
 }

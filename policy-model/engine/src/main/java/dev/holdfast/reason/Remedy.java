@@ -262,7 +262,8 @@ public interface Remedy {
         public String action() {
             return "take one replica from StatefulSet "
                     + statefulSet
-                    + " instead, after its data was moved to others";
+                    + " instead, after its data was moved to others"
+                    + Kubectl.OR_COMMIT;
         }
 
         @Override
@@ -355,7 +356,8 @@ public interface Remedy {
     record KeepQuorumOnly(PolicyRole role) implements PolicyRemedy {
         @Override
         public String action() {
-            return "add members and raise replication.factor; or, if the goals may fail for a short time, set disruption.keep to Quorum";
+            return "add members and raise replication.factor; or, if the goals may fail for a short time, set disruption.keep to Quorum"
+                    + role.orCommit();
         }
 
         @Override
@@ -368,7 +370,9 @@ public interface Remedy {
     record RaiseFactor(PolicyRole role, int factor) implements PolicyRemedy {
         @Override
         public String action() {
-            return "if all these members hold the same data, set replication.factor to " + factor;
+            return "if all these members hold the same data, set replication.factor to "
+                    + factor
+                    + role.orCommit();
         }
 
         @Override
@@ -389,7 +393,8 @@ public interface Remedy {
     record RetainClaims(String namespace, String statefulSet) implements Remedy {
         @Override
         public String action() {
-            return "set persistentVolumeClaimRetentionPolicy.whenScaled to Retain";
+            return "set persistentVolumeClaimRetentionPolicy.whenScaled to Retain"
+                    + Kubectl.OR_COMMIT;
         }
 
         @Override
@@ -427,6 +432,10 @@ public interface Remedy {
      * @param index in {@code spec.roles}
      */
     record PolicyRole(String namespace, Optional<String> stored, int index) {
+        private String orCommit() {
+            return stored.isPresent() ? Kubectl.OR_COMMIT : "";
+        }
+
         /** The command that sets a field of this role to a JSON value. */
         private Optional<String> patch(String field, String value) {
             String patch =

@@ -52,6 +52,15 @@ public final class Wording {
      *     only some of it
      */
     public static String because(boolean chosen, GoalReport goal) {
+        return because(chosen, goal, " now");
+    }
+
+    /**
+     * Says why a goal has its result, in a state that need not be the present one.
+     *
+     * @param atOnce ends the clause if the database does not work although nothing more has failed
+     */
+    public static String because(boolean chosen, GoalReport goal, String atOnce) {
         if (goal.needed().isPresent() && goal.result() != Result.UNKNOWN) {
             return because(goal.needed().get());
         }
@@ -60,10 +69,10 @@ public final class Wording {
             case UNKNOWN -> String.join("; ", Remark.texts(goal.unknown()));
             case FAIL -> {
                 if (!goal.reported().isEmpty()) {
-                    yield byReport(goal);
+                    yield byReport(goal, atOnce);
                 }
                 String group = goal.group().isEmpty() ? "" : " of group " + goal.group();
-                yield fails(chosen ? "some data" : "the data" + group, goal);
+                yield fails(chosen ? "some data" : "the data" + group, goal, atOnce);
             }
         };
     }
@@ -119,12 +128,15 @@ public final class Wording {
             return because(goal.needed().get());
         }
         return goal.reported().isEmpty()
-                ? fails(goal.group().isEmpty() ? "data" : "the data of group " + goal.group(), goal)
-                : byReport(goal);
+                ? fails(
+                        goal.group().isEmpty() ? "data" : "the data of group " + goal.group(),
+                        goal,
+                        " now")
+                : byReport(goal, " now");
     }
 
-    private static String byReport(GoalReport goal) {
-        return fails("data", goal) + ": " + String.join("; ", goal.reported());
+    private static String byReport(GoalReport goal, String atOnce) {
+        return fails("data", goal, atOnce) + ": " + String.join("; ", goal.reported());
     }
 
     private static String survives(List<RoleReport> roles) {
@@ -157,11 +169,11 @@ public final class Wording {
     /**
      * @param data the subject, for example {@code some data}
      */
-    private static String fails(String data, GoalReport goal) {
+    private static String fails(String data, GoalReport goal, String atOnce) {
         List<DomainValue> failure = goal.breakingFailure().orElse(List.of());
         String effect = data + " " + lost(goal.lost());
         if (failure.isEmpty()) {
-            return effect + " now";
+            return effect + atOnce;
         }
         String lost = failure.stream().map(DomainValue::text).collect(Collectors.joining(" and "));
         if (goal.outage().isEmpty()) {
@@ -193,7 +205,7 @@ public final class Wording {
         if (lost.containsAll(READ_AND_WRITE)) {
             parts.add("cannot be read or written");
         } else if (lost.contains(Operation.Read)) {
-            parts.add("cannot be read");
+            parts.add("cannot be read with all acknowledged writes");
         } else if (lost.contains(Operation.Write)) {
             parts.add("cannot be written");
         }

@@ -1,5 +1,6 @@
 package dev.holdfast.view;
 
+import dev.holdfast.policy.LabelSelector;
 import java.util.Map;
 import java.util.Optional;
 
@@ -30,14 +31,25 @@ public record ClaimState(
      * What a claim asks of a volume.
      *
      * @param size in thousandths of a byte; 0 when unknown
-     * @param chooses it wants no StorageClass, or has a selector, so no volume is made for it
+     * @param withoutClass its {@code storageClassName} is the empty string
      * @param block it wants a device without a file system
      * @param cloned its volume is to be a clone of another, or to be restored from a snapshot
+     * @param selector selects its PersistentVolume by labels
      */
-    public record Request(long size, boolean chooses, boolean block, boolean cloned) {
+    public record Request(
+            long size,
+            boolean withoutClass,
+            boolean block,
+            boolean cloned,
+            Optional<LabelSelector> selector) {
         /** Creates the request for an empty volume. */
-        public Request(long size, boolean chooses, boolean block) {
-            this(size, chooses, block, false);
+        public Request(long size, boolean withoutClass, boolean block) {
+            this(size, withoutClass, block, false, Optional.empty());
+        }
+
+        /** Whether the claim can only get a PersistentVolume that exists. */
+        public boolean chooses() {
+            return withoutClass || selector.isPresent();
         }
 
         public static final Request UNKNOWN = new Request(0, false, false);

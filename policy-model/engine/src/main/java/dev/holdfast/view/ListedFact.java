@@ -96,7 +96,8 @@ public sealed interface ListedFact {
             Set<AccessModes> access,
             boolean block,
             NodeAffinity affinity,
-            String reservedFor)
+            String reservedFor,
+            Map<String, String> labels)
             implements ListedFact {
         /** Whether its size and its modes are what a claim asks for. */
         public boolean satisfies(ClaimState claim) {

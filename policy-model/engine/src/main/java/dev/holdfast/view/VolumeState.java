@@ -114,6 +114,18 @@ public record VolumeState(
         return CLOUD_SERVICES.contains(driver);
     }
 
+    /** Stands for whichever existing PersistentVolume a claim without a StorageClass will get. */
+    public static VolumeState unchosen(ClaimState claim) {
+        return new VolumeState(
+                PLANNED + claim.key(),
+                NodeAffinity.ANYWHERE,
+                new Copies.Unknown("nothing tells which PersistentVolume it gets", false),
+                "",
+                Map.of(),
+                "",
+                claim.access());
+    }
+
     /** Returns the volume that a plan expects for a claim. */
     public static VolumeState planned(
             ClaimState claim, StorageClassState made, NodeAffinity affinity, Copies copies) {

@@ -305,7 +305,8 @@ record PodFixes(ClusterView view, NodeFit room, PodState pod, Instant now) {
                                 Set.of(),
                                 claim.request().block(),
                                 NodeAffinity.ANYWHERE,
-                                claim.key()))
+                                claim.key(),
+                                Map.of()))
                 .toList();
     }
 

@@ -381,7 +381,18 @@ public final class PodPlaces {
                         .limit(PodFixes.MAX_NODES)
                         .flatMap(one -> fixes.on(one.node).stream())
                         .findFirst();
-        return ofNodes.or(this::byLimits)
+        // To relax a spread constraint would leave two members in one place.
+        boolean bySpread =
+                nodes.stream()
+                        .anyMatch(one ->
+                                one.obstacle()
+                                        .filter(it -> it.kind() == Kind.TopologySpread)
+                                        .isPresent());
+        return MisplacedDisk.besideWhom(view, pod)
+                .filter(_ -> bySpread || ofNodes.isEmpty())
+                .map(other -> ToDo.of(MisplacedDisk.advice(pod, other)))
+                .or(() -> ofNodes)
+                .or(this::byLimits)
                 .or(this::byPolicy)
                 .or(() -> VolumeObstacles.of(view, pod))
                 .or(() -> fixes.lastResort(given))

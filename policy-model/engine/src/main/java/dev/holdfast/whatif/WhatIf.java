@@ -207,7 +207,7 @@ public final class WhatIf {
     private static ClaimState withClass(ClusterView view, ClaimState claim) {
         List<StorageClassState> byDefault = StorageClassState.defaultsIn(view);
         return claim.storageClass().isPresent()
-                        || claim.request().chooses()
+                        || claim.request().withoutClass()
                         || byDefault.size() != 1
                 ? claim
                 : claim.madeAs(claim.name(), Optional.of(byDefault.getFirst().name()));

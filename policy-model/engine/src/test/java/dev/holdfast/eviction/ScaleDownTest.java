@@ -53,6 +53,29 @@ class ScaleDownTest {
     }
 
     @Test
+    void theEditThatARefusalAdvisesLetsFiveMembersBecomeThree() {
+        String[] members = {"db-0@a1", "db-1@b1", "db-2@c1", "db-3@a2", "db-4@b2"};
+        ClusterView view = cluster("replication: {factor: 5}", members).view();
+        StatefulSetState set = requireNonNull(view.owner("ns", "db"));
+
+        EvictionAnswer answer =
+                ScaleDown.of(
+                        view,
+                        ScaleDown.Request.of(set.withReplicas(3)),
+                        ScaleDown.leaving(view, set, 3),
+                        NOW);
+
+        assertThat(refusal(cluster("replication: {by: All, factor: 3}", members), 3)).isEmpty();
+        assertThat(answer.reasons().getFirst().fixes())
+                .singleElement()
+                .asString()
+                .contains(
+                        "replication.by: All and replication.factor: 3 in role db of policy ns/p");
+
+        assertThat(refusal(cluster("replication: {by: All, factor: 3}", members), 2)).isNotEmpty();
+    }
+
+    @Test
     void aMemberThatIsDownForAMomentIsNotTakenForDispensable() {
         SmallCluster restarting =
                 cluster("replication: {factor: 3}", "db-0@a1", "db-1@b1", "db-2@c1")

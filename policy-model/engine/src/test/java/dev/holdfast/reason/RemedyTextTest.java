@@ -24,9 +24,9 @@ class RemedyTextTest {
     void theLastParkedMemberTakesTheAnnotationAway() {
         assertThat(new Remedy.ParkOnly("db", "pay", List.of(), List.of("pay-1")).text())
                 .isEqualTo(
-                        "let pay-1 run: kubectl annotate statefulset pay -n db --overwrite holdfast.dev/parked-");
+                        "let pay-1 run: kubectl annotate statefulset pay -n db --overwrite holdfast.dev/parked- --field-manager=holdfast-user");
         assertThat(new Remedy.ParkOnly("db", "pay", List.of(0, 3), List.of("pay-1")).text())
-                .endsWith(" holdfast.dev/parked=0,3");
+                .endsWith(" holdfast.dev/parked=0,3 --field-manager=holdfast-user");
     }
 
     @Test

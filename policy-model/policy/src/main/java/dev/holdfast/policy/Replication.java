@@ -82,6 +82,23 @@ public record Replication(
         labels = List.copyOf(labels);
     }
 
+    /** Returns this replication for a group of so many units, in which each member has all data. */
+    public Replication amongAll(int units) {
+        return new Replication(
+                Optional.of(By.All),
+                units,
+                labels,
+                pattern,
+                rack,
+                external,
+                unitsPerMember,
+                witness,
+                nonVoting,
+                erasure,
+                annotation,
+                votes);
+    }
+
     Replication withFactor(int units) {
         return new Replication(
                 by,

@@ -113,6 +113,11 @@ public record Role(
         return with(Optional.empty(), reports);
     }
 
+    /** Returns this role with another replication. */
+    public Role withReplication(Replication other) {
+        return with(selector, other, quorum, survive, uncertain, reports);
+    }
+
     /** This role with another number of units. */
     public Role withFactor(int factor) {
         return with(selector, replication.withFactor(factor), quorum, survive, uncertain, reports);

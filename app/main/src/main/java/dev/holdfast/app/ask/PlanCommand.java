@@ -2,7 +2,7 @@ package dev.holdfast.app.ask;
 
 import dev.holdfast.cluster.AppliedObjects;
 import dev.holdfast.cluster.DumpFinding;
-import dev.holdfast.cluster.object.WorkloadManifest;
+import dev.holdfast.cluster.object.UnplannedPods;
 import dev.holdfast.cluster.operator.Operators;
 import dev.holdfast.dryrun.Printout;
 import dev.holdfast.dryrun.Questions;
@@ -21,7 +21,6 @@ import dev.holdfast.operations.state.AppliedManifests;
 import dev.holdfast.operations.state.OperatorResources;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.presets.Presets;
-import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ManifestObject;
@@ -80,7 +79,7 @@ public final class PlanCommand implements Callable<Integer> {
             names = {"-f", "--filename"},
             paramLabel = "FILE|DIR",
             description =
-                    "manifests that are taken as applied, for example a StatefulSet, a Deployment or a resource of CloudNativePG, Strimzi or ECK; - is standard"
+                    "manifests that are taken as applied, for example a StatefulSet, a Deployment or a resource of CloudNativePG, Strimzi, ECK, Zalando's postgres-operator or the Prometheus operator; - is standard"
                             + " input; may be repeated")
     private List<Path> manifests = new ArrayList<>();
 
@@ -241,7 +240,7 @@ public final class PlanCommand implements Callable<Integer> {
                 .forEach((id, object) -> {
                     if (id.type().equals("ConfigMap")
                             ? applied.changes().isEmpty() || users.contains(id.name())
-                            : read.contains(id.type())
+                            : (read.contains(id.type()) && !UnplannedPods.isUnknown(id))
                                     || Operators.databaseOf(object).isPresent()) {
                         sent.add(object);
                     }
@@ -249,7 +248,7 @@ public final class PlanCommand implements Callable<Integer> {
         return sent;
     }
 
-    /** Reads the manifests of {@code -f}, and throws if they have errors or nothing to plan. */
+    /** Reads the manifests of {@code -f}, and throws if they have errors. */
     private AppliedObjects applied(String namespace) throws CommandFailed {
         AppliedObjects objects = new AppliedObjects(namespace);
         source.feed(manifests, objects);
@@ -259,48 +258,7 @@ public final class PlanCommand implements Callable<Integer> {
         if (!objects.errors().isEmpty()) {
             throw CommandFailed.mistakes(DumpFinding.lines(objects.errors()));
         }
-        if (!manifests.isEmpty() && !isPlannable(objects)) {
-            throw new CommandFailed(
-                    ExitCode.DATA,
-                    manifests.getFirst()
-                            + ": has no StatefulSet and no policy, no Deployment, and no resource of CloudNativePG, Strimzi or ECK"
-                            + (objects.otherKinds().isEmpty()
-                                    ? ""
-                                    : ". It has "
-                                            + Wording.names(objects.otherKinds())
-                                            + objects.unrendered()
-                                                    .map(kind ->
-                                                            ". To judge its %s, %s"
-                                                                    .formatted(
-                                                                            kind,
-                                                                            kind.howToRender()))
-                                                    .orElse(
-                                                            ". If these make a database, install it and run holdfast survive")));
-        }
         return objects;
-    }
-
-    /**
-     * Returns whether the manifests have something to plan. The claims and test pods of a chart are
-     * not enough.
-     */
-    private boolean isPlannable(AppliedObjects applied) {
-        boolean aside = name.isEmpty() && !applied.otherKinds().isEmpty();
-        boolean onlyHelpers =
-                applied.resources().keySet().stream().anyMatch(id -> !id.type().equals("ConfigMap"))
-                        && applied.workloads().values().stream()
-                                .allMatch(WorkloadManifest::isPassing);
-        return (!applied.workloads().isEmpty() && !onlyHelpers)
-                || !applied.databases().isEmpty()
-                || (name.isPresent() && !applied.resources().isEmpty())
-                || applied.changes().stream()
-                        .filter(change ->
-                                !(change instanceof Change.ListedPut
-                                        || change instanceof Change.LocalityPut))
-                        .anyMatch(change ->
-                                !aside
-                                        || !(change instanceof Change.ClaimPut
-                                                || change instanceof Change.PodPut));
     }
 
     /**

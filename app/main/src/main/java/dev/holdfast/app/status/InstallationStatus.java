@@ -5,6 +5,7 @@ import dev.holdfast.controller.installation.StatusConfigMap;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.kube.ApiErrors;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.ShellCommand;
 import dev.holdfast.reason.ToDo;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -71,8 +72,15 @@ public final class InstallationStatus {
                         own.namespace,
                         own.instances,
                         own.facts,
-                        own.checks.stream()
-                                .map(check -> ManagersCheck.confirm(check, holdfast.client()))
+                        Stream.concat(
+                                        own.checks.stream()
+                                                .map(check ->
+                                                        ManagersCheck.confirm(
+                                                                check, holdfast.client())),
+                                        own
+                                                .instances
+                                                .flatMap(_ -> LabelsCheck.read(holdfast.client()))
+                                                .stream())
                                 .toList());
         return MoveRuns.read(holdfast).map(runs -> confirmed.with(runs, now)).orElse(confirmed);
     }
@@ -195,7 +203,7 @@ public final class InstallationStatus {
                     "ScaledToZero",
                     text,
                     ToDo.of(
-                            "start them",
+                            "start them" + Kubectl.OR_COMMIT,
                             ShellCommand.of(
                                     "kubectl",
                                     "scale",

@@ -4,6 +4,7 @@ import dev.holdfast.controller.installation.InstallationFacts;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.ShellCommand;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.status.Wording;
@@ -74,7 +75,9 @@ record InstallationText(
                             "kubectl label namespace NAME "
                                     + WellKnown.LOCALITY
                                     + "="
-                                    + WellKnown.PREFERRED);
+                                    + WellKnown.PREFERRED
+                                    + " "
+                                    + Kubectl.FIELD_MANAGER);
             return;
         }
         lines.add("", "Switched on:");

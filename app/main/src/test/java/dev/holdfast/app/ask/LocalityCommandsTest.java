@@ -156,7 +156,10 @@ final class LocalityCommandsTest {
         String answer = dump.run("locality", storage).out();
 
         assertThat(answer).contains("\n  Node: " + node + "\n  Copies: b2, c2\n");
-        assertThat(answer.lines()).allMatch(line -> line.length() <= 80);
+        // A command stays on one line, so that it can be copied.
+        assertThat(answer.lines())
+                .filteredOn(line -> !line.contains("kubectl "))
+                .allMatch(line -> line.length() <= 80);
     }
 
     @Test

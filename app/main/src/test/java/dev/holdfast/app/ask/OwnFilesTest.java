@@ -62,8 +62,9 @@ final class OwnFilesTest {
 
         Run run = Run.of("plan", "-f", file.toString(), "--state", DEMO);
 
-        assertThat(run.exitCode()).isEqualTo(65);
-        assertThat(run.err()).contains("flux build kustomization NAME", "kubectl kustomize FOLDER");
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(run.out().replaceAll("\\s+", " "))
+                .contains("flux build kustomization NAME", "kubectl kustomize FOLDER");
     }
 
     @Test

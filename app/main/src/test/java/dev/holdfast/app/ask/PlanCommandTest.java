@@ -109,7 +109,7 @@ final class PlanCommandTest {
         assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(ExitCode.NO);
         assertThat(run.fromVerdict())
                 .startsWith("No: db/store does not work without zone a.")
-                .containsPattern("\\(everybody\\) .* the data cannot be written now")
+                .containsPattern("\\(everybody\\) .* the data cannot be written, even without")
                 .containsPattern("\\(majority\\) .* zone a is down; works now");
     }
 

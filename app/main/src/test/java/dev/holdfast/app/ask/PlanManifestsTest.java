@@ -200,12 +200,31 @@ final class PlanManifestsTest {
                 .doesNotContain("cassandra");
     }
 
+    @Test
+    void aParameterGivesTheNamespaceOfObjectsThatNameNone() throws IOException {
+        List<Optional<String>> asked = new ArrayList<>();
+        String web = workload("Deployment", "", "", "1").replace(", namespace: wiki", "");
+
+        assertThat(post(web, "shop", asked).body()).asString().contains("every pod of shop/web");
+        assertThat(asked).containsOnly(Optional.of("shop"));
+        assertThat(post(web, "a/b", asked).body())
+                .asString()
+                .contains("no valid name of a namespace");
+        assertThat(post("", "", asked).body()).asString().contains("the body is empty");
+    }
+
     private Reply post(String body, List<Optional<String>> asked) throws IOException {
+        return post(body, "", asked);
+    }
+
+    private Reply post(String body, String namespace, List<Optional<String>> asked)
+            throws IOException {
         Situation demo = demo();
         return new PlacementReviews(
                         new ReviewObjects(Dump.Options.defaults().profiles(), List.of()))
                 .answer(
                         body.getBytes(StandardCharsets.UTF_8),
+                        namespace,
                         AnswerFields.ALL,
                         Evidence.NONE,
                         asked::add,
@@ -285,11 +304,11 @@ final class PlanManifestsTest {
                                 2,
                                 web
                                         + object(
-                                                "acid.zalan.do/v1",
-                                                "postgresql",
+                                                "k8s.mariadb.com/v1alpha1",
+                                                "MariaDB",
                                                 "wiki",
-                                                "spec: {numberOfInstances: 30, volume: {size: 1Gi}}")))
-                .contains("postgresql wiki/wiki is not planned");
+                                                "spec: {replicas: 30}")))
+                .contains("MariaDB wiki/wiki is not planned");
         assertThat(plan(1, web + object("v1", "ResourceQuota", "few", "spec: {hard: {pods: 0}}")))
                 .contains("ResourceQuota few allows 0 pods");
         assertThat(plan(1, web + workload("DaemonSet", "", "", "100")))

@@ -317,7 +317,8 @@ final class PlanOperatorsTest {
                         "To do: set spec.affinity.podAntiAffinityType: required and topologyKey: topology.kubernetes.io/zone in Cluster db/pg. Or apply a policy");
         assertThat(plan(postgres("instances: 3, " + BY_ZONE))).startsWith("0 Yes:");
         assertThat(plan(postgres("instances: 4")))
-                .contains("To do: add spec.topologySpreadConstraints for the pods of db/pg");
+                .contains(
+                        "To do: add spec.topologySpreadConstraints for the pods of Cluster db/pg");
         assertThat(
                         plan(
                                 postgres(

@@ -104,7 +104,7 @@ final class PlanStorageTest {
                     ReplicationDestination | restic: {storageClassName: new} | 0 | Of no concern: 1
                     ScheduledBackup | cluster: {name: pg} | 0 | Of no concern: 1
                     RabbitmqCluster | replicas: 3 | 2 | Not planned: RabbitmqCluster
-                    Prometheus | resources: {requests: {memory: 64Gi}} | 1 | no node has the memory
+                    Vault      | resources: {requests: {memory: 64Gi}} | 1 | no node has the memory
                     KafkaTopic | replicas: 3 | 0 | Of no concern: 1
                     """)
     void aCustomResourceCountsByThePodsThatItMakes(

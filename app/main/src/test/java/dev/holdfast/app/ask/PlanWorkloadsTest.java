@@ -44,16 +44,16 @@ final class PlanWorkloadsTest {
     }
 
     @Test
-    void aChartWithoutADatabaseIsNoQuestion() {
+    void aChartWithOnlyAnUnknownKindIsUnknown() {
         cluster.nodes(IN_TURN);
 
         assertThat(
                         said(
                                 cluster.apply(
                                         "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}}",
-                                        "{apiVersion: monitoring.coreos.com/v1, kind: Prometheus, metadata: {name: p}}")))
-                .startsWith("65 ")
-                .contains("has no StatefulSet", "It has Prometheus");
+                                        "{apiVersion: example.com/v1, kind: Dashboard, metadata: {name: p}}")))
+                .startsWith("2 ")
+                .contains("which pods come of Dashboard db/p");
     }
 
     @ParameterizedTest
@@ -89,7 +89,7 @@ final class PlanWorkloadsTest {
     void everyReasonIsShown() {
         cluster.nodes(IN_TURN).statefulSet("m", MONGO, "", "a1", "a1", "a1");
 
-        assertThat(plan("db/m")).contains("There is 1 more reason. Also: `lose 1");
+        assertThat(plan("db/m")).contains("There is 1 more reason. To do: ", "Also: `lose 1");
     }
 
     @Test

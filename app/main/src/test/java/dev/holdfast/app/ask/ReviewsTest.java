@@ -58,6 +58,7 @@ final class ReviewsTest {
     private Reply ask(String body) {
         return reviews.answer(
                 body.getBytes(StandardCharsets.UTF_8),
+                "",
                 AnswerFields.ALL,
                 Evidence.NONE,
                 _ -> {},
@@ -80,6 +81,7 @@ final class ReviewsTest {
                 starved.answer(
                         review(Map.of("state", list("demo/cluster"), "apply", list("store.yaml")))
                                 .getBytes(StandardCharsets.UTF_8),
+                        "",
                         AnswerFields.ALL,
                         Evidence.NONE,
                         _ -> {},
@@ -181,6 +183,7 @@ spec: {replicas: 3, template: {metadata: {labels: {app.kubernetes.io/name: kafka
         Reply reply =
                 reviews.answer(
                         body.getBytes(StandardCharsets.UTF_8),
+                        "",
                         AnswerFields.ALL,
                         Evidence.NONE,
                         gone,
@@ -203,6 +206,7 @@ spec: {replicas: 3, template: {metadata: {labels: {app.kubernetes.io/name: kafka
         Reply reply =
                 reviews.answer(
                         ("---\n" + manifest).getBytes(StandardCharsets.UTF_8),
+                        "",
                         AnswerFields.ALL,
                         Evidence.NONE,
                         namespace -> assertThat(namespace).contains("own"),

@@ -28,7 +28,8 @@ public final class PlanFuzz {
 
     /** Whatever comes, there is an answer or a Status with what is wrong. */
     public static void fuzzerTestOneInput(byte[] body) {
-        Reply reply = REVIEWS.answer(body, AnswerFields.ALL, Evidence.NONE, _ -> {}, () -> RUNNING);
+        Reply reply =
+                REVIEWS.answer(body, "", AnswerFields.ALL, Evidence.NONE, _ -> {}, () -> RUNNING);
         if (reply.status() != 200 && reply.status() != 400 && reply.status() != 422) {
             throw new IllegalStateException("status " + reply.status());
         }

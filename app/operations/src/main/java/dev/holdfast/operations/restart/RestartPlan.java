@@ -293,7 +293,7 @@ public record RestartPlan(
         } else {
             lines.add("", "A restart brings these pods to their copies, one at a time:")
                     .table(
-                            List.of("POD", "FROM", "TO"),
+                            List.of("POD", "FROM", "LIKELY TO"),
                             0,
                             steps.stream()
                                     .map(step ->

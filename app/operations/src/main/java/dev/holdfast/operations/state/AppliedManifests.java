@@ -2,6 +2,7 @@ package dev.holdfast.operations.state;
 
 import dev.holdfast.cluster.AppliedObjects;
 import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.cluster.object.UnplannedPods;
 import dev.holdfast.cluster.object.WorkloadManifest;
 import dev.holdfast.dryrun.plan.Manifests;
 import dev.holdfast.dryrun.plan.PlacementReview;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +38,7 @@ public final class AppliedManifests {
      */
     public static Manifests of(List<Change> first, AppliedObjects applied, Situation situation) {
         Map<ObjectId, Map<?, ?>> present = OperatorResources.foundIn(situation);
-        Map<ObjectId, ManifestObject> accounts = accounts(applied, situation, present);
+        Map<ObjectId, ManifestObject> accounts = accounts(applied, situation);
         List<PlannedWorkload> workloads = new ArrayList<>();
         int left = PlacementReview.MOST_PODS;
         Map<String, Map<String, List<PodState>>> running = new HashMap<>();
@@ -79,37 +79,37 @@ public final class AppliedManifests {
     }
 
     /**
-     * Decides for each object whether the plan uses it. Presets read ConfigMaps, and the resource
-     * of a database that has pods. A resource that would create or resize pods, for an operator
-     * that is not modelled, stays unplanned.
+     * Decides for each object whether the plan uses it. Presets read ConfigMaps and some custom
+     * resources. The resource that makes a database stays unplanned unless its operator is
+     * modelled, because any of its fields may move or remove pods.
      */
     private static Map<ObjectId, ManifestObject> accounts(
-            AppliedObjects applied, Situation situation, Map<ObjectId, Map<?, ?>> present) {
+            AppliedObjects applied, Situation situation) {
         Set<String> read = OperatorResources.types(situation.presets());
+        Set<String> ofDatabases = OperatorResources.typesOfDatabases(situation.presets());
         Set<Object> named = values(applied.objects()).collect(Collectors.toSet());
         Map<ObjectId, ManifestObject> accounts = new LinkedHashMap<>(applied.accounts());
         accounts.replaceAll((id, account) -> {
-            if (account.use() == ManifestObject.Use.planned || !read.contains(id.type())) {
+            if (account.use() == ManifestObject.Use.planned) {
                 return account;
             }
-            if (id.type().equals("ConfigMap")) {
-                return applied.objects().isEmpty() || named.contains(id.name())
-                        ? account.as(ManifestObject.Use.used)
-                        : account;
+            if (ofDatabases.contains(id.type()) || UnplannedPods.isOfDatabase(id)) {
+                return new ManifestObject(
+                        account.kind(),
+                        account.name(),
+                        ManifestObject.Use.unplanned,
+                        Optional.of(
+                                UnplannedPods.ofDatabase(
+                                        id, applied.resources().getOrDefault(id, Map.of()))),
+                        account.nfsMounts());
             }
-            boolean hasPods =
-                    present.containsKey(id)
-                            ? !resizes(
-                                    present.get(id).get("spec"),
-                                    applied.resources().getOrDefault(id, Map.of()).get("spec"))
-                            : situation.view().statefulSets(id.namespace()).stream()
-                                    .anyMatch(set ->
-                                            set.name().contains(id.name())
-                                                    && set.ownerKind()
-                                                            .equals(Optional.of(id.kind())));
-            return hasPods || account.pod().isEmpty()
-                    ? account.as(ManifestObject.Use.used)
-                    : account;
+            boolean isRead =
+                    read.contains(id.type())
+                            && account.pod().isEmpty()
+                            && (!id.type().equals("ConfigMap")
+                                    || applied.objects().isEmpty()
+                                    || named.contains(id.name()));
+            return isRead ? account.as(ManifestObject.Use.used) : account;
         });
         return accounts;
     }
@@ -147,28 +147,5 @@ public final class AppliedManifests {
                 new HashMap<>(metadata instanceof Map<?, ?> its ? its : Map.of());
         placed.put("namespace", id.namespace());
         return placed;
-    }
-
-    /** Whether a field that counts pods differs. A dump may lack it. */
-    private static boolean resizes(@Nullable Object now, @Nullable Object then) {
-        if (now instanceof List<?> before && then instanceof List<?> after) {
-            return before.size() != after.size()
-                    || IntStream.range(0, before.size())
-                            .anyMatch(i -> resizes(before.get(i), after.get(i)));
-        }
-        return now instanceof Map<?, ?> before
-                && then instanceof Map<?, ?> after
-                && before.entrySet().stream()
-                        .anyMatch(field ->
-                                isSize(field)
-                                        ? !field.getValue().equals(after.get(field.getKey()))
-                                        : resizes(field.getValue(), after.get(field.getKey())));
-    }
-
-    private static boolean isSize(Map.Entry<?, ?> field) {
-        return field.getValue() instanceof Number
-                && field.getKey()
-                        .toString()
-                        .matches("replicas|size|instances|numberOfInstances|members");
     }
 }

@@ -37,6 +37,15 @@ public record OperatorResources(Map<ObjectId, Map<?, ?>> found, PresetResources 
                 .collect(Collectors.toSet());
     }
 
+    /** The kinds of which each object makes one database, as {@link ObjectId#type}. */
+    static Set<String> typesOfDatabases(Collection<Preset> presets) {
+        return presets.stream()
+                .flatMap(preset -> preset.resource().stream())
+                .filter(its -> its.group().contains("."))
+                .map(its -> new ObjectId(its.group(), its.kind(), "", "").type())
+                .collect(Collectors.toSet());
+    }
+
     /**
      * Returns the resources of a dump that was read with {@link #types}. A kind that the dump could
      * not list stays unknown.

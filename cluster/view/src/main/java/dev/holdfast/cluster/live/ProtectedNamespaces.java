@@ -38,7 +38,7 @@ public record ProtectedNamespaces(Optional<Enforcement> all, Set<String> except)
     }
 
     /** Whether the label may have this value. Any other protects nothing. */
-    static boolean isKnown(String value) {
+    public static boolean isKnown(String value) {
         return value.equalsIgnoreCase(WellKnown.OFF) || named(value).isPresent();
     }
 

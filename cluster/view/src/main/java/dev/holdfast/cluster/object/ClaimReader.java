@@ -4,6 +4,7 @@ import dev.holdfast.cluster.document.Field;
 import dev.holdfast.cluster.document.Metadata;
 import dev.holdfast.cluster.document.Quantity;
 import dev.holdfast.cluster.document.SharedValues;
+import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.StorkKey;
@@ -69,10 +70,14 @@ final class ClaimReader {
         return SharedValues.of(
                 new ClaimState.Request(
                         Quantity.amount(spec.at("resources").at("requests").at("storage")),
-                        (ofClass.isPresent() && ofClass.text().isEmpty())
-                                || spec.at("selector").isPresent(),
+                        ofClass.isPresent() && ofClass.text().isEmpty(),
                         isBlock(spec),
-                        isCloned(spec)));
+                        isCloned(spec),
+                        Optional.of(spec.at("selector"))
+                                .filter(Field::isPresent)
+                                .map(given ->
+                                        NeedsReader.selector(given)
+                                                .orElse(LabelSelector.EVERYTHING))));
     }
 
     /**

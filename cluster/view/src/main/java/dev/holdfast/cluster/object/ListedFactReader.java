@@ -188,7 +188,8 @@ public final class ListedFactReader {
                         .collect(Collectors.toSet()),
                 ClaimReader.isBlock(spec),
                 volume.affinity(),
-                volume.claim());
+                volume.claim(),
+                root.at("metadata").at("labels").texts());
     }
 
     /**

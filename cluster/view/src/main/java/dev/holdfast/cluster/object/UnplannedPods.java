@@ -2,6 +2,7 @@ package dev.holdfast.cluster.object;
 
 import dev.holdfast.cluster.document.Field;
 import dev.holdfast.cluster.document.MalformedObjectException;
+import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
 import java.util.HashMap;
@@ -13,92 +14,118 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guesses whether an object in a manifest makes pods, for objects that a plan cannot simulate, such
- * as the resource of an unknown operator. A plan is Holdfast's dry run of applying manifests. If it
- * passed over such an object, it would approve pods that it has never placed. The guess goes by the
- * object's kind and by field names such as {@code replicas} and {@code volumeClaimTemplates}.
+ * Describes the objects of a manifest that a plan cannot simulate, such as the resource of an
+ * operator that Holdfast does not model. A plan is Holdfast's dry run of applying manifests. Only
+ * an object's kind, or a pod template of Kubernetes in it, tells whether it makes pods: the names
+ * of other fields mean something else to each operator.
  */
 public final class UnplannedPods {
+    /** The kinds that make the pods of built-in presets, where the preset reads no resource. */
+    private static final Set<String> OF_DATABASES =
+            Set.of(
+                    "CassandraDatacenter",
+                    "ClickHouseKeeperInstallation",
+                    "CouchbaseCluster",
+                    "Dragonfly",
+                    "EtcdCluster",
+                    "InnoDBCluster",
+                    "K8ssandraCluster",
+                    "MongoDB",
+                    "MongoDBCommunity",
+                    "PerconaPGCluster",
+                    "PerconaXtraDBCluster",
+                    "PostgresCluster",
+                    "PulsarBroker",
+                    "RabbitmqCluster",
+                    "RedisCluster",
+                    "RedisReplication",
+                    "RedisSentinel",
+                    "Redpanda",
+                    "Milvus",
+                    "ScyllaCluster",
+                    "SolrCloud",
+                    "ThanosRuler",
+                    "TiKVGroup",
+                    "Vault",
+                    "VirtualMachine",
+                    "VitessCluster",
+                    "VMCluster",
+                    "ZookeeperCluster");
+
+    /** The API groups of Kubernetes itself, and of well-known add-ons, that make no pods. */
+    private static final Pattern GROUP_WITHOUT_PODS =
+            Pattern.compile(
+                    "(.*\\.)?(k8s\\.io|cert-manager\\.io|external-secrets\\.io|cilium\\.io|traefik\\.io|(networking|security)\\.istio\\.io"
+                            + "|(source|image|notification)\\.toolkit\\.fluxcd\\.io|barmancloud\\.cnpg\\.io)");
+
+    /** Kinds that only configure other pods, or run backups, whose pods end. */
+    private static final Pattern KIND_WITHOUT_PODS =
+            Pattern.compile(
+                    "(Service|Pod)Monitor|PrometheusRule|Probe|ScrapeConfig|AlertmanagerConfig|SealedSecret|Kafka(Topic|User)"
+                            + "|(Scheduled)?Backup|Replication(Source|Destination)|RecurringJob");
+
     private static final Set<String> CLAIMS =
-            Set.of(
-                    "persistentVolumeClaim",
-                    "volumeClaimTemplate",
-                    "volumeClaimTemplates",
-                    "dataVolumeTemplates",
-                    "storageClassName",
-                    "storageClass");
-    private static final Set<String> CLAIMS_OF_OPERATORS =
-            Set.of("storage", "volume", "persistence");
-
-    /** Fields at the top of a custom resource's spec that describe pods. */
-    private static final Set<String> OF_PODS =
-            Set.of(
-                    "chart",
-                    "chartRef",
-                    "count",
-                    "image",
-                    "imageName",
-                    "instances",
-                    "podTemplate",
-                    "replicas",
-                    "tolerations");
-
-    /** Kinds whose replicas are no pods, or which only change the pods of others. */
-    private static final Pattern WITHOUT_PODS =
-            Pattern.compile(
-                    "CustomResourceDefinition|.*(Topic|Stream|Queue|Consumer|KeyValue|Autoscaler|Policy)|Image.*");
-
-    /** Kinds that make pods even with an empty spec. A RabbitmqCluster also makes claims. */
-    private static final Set<String> BY_DEFAULT =
-            Set.of("Prometheus", "Alertmanager", "Grafana", "Keycloak", "RabbitmqCluster");
-
-    private static final Pattern BACKUP =
-            Pattern.compile(
-                    ".*Backup.*|.*Schedule|Replication(Group)?(Source|Destination)|RecurringJob");
+            Set.of("persistentVolumeClaim", "volumeClaimTemplate", "volumeClaimTemplates");
 
     private UnplannedPods() {}
 
     /**
-     * Whether an object only runs backups, says where they go, or fills a claim from one. Their
-     * pods end, so they decide nothing about a plan.
+     * Whether an object is a custom resource of which Holdfast cannot say that it makes no pods.
      */
-    private static boolean isBackup(ObjectId id) {
-        return (id.group().contains(".") && BACKUP.matcher(id.kind()).matches())
-                || id.type().equals("ObjectStore.barmancloud.cnpg.io");
+    public static boolean isUnknown(ObjectId id) {
+        // A custom resource's group must have a dot, which apps and batch lack.
+        return id.group().contains(".")
+                && !GROUP_WITHOUT_PODS.matcher(id.group()).matches()
+                && !KIND_WITHOUT_PODS.matcher(id.kind()).matches();
+    }
+
+    /** Whether an object's operator makes a database that a built-in preset describes. */
+    public static boolean isOfDatabase(ObjectId id) {
+        return (isUnknown(id) && OF_DATABASES.contains(id.kind()))
+                || id.type().equals("Cluster.apps.kubeblocks.io");
+    }
+
+    /** Returns a stand-in for the pods of a database's resource, with a nameless claim. */
+    public static PodState ofDatabase(ObjectId id, Map<?, ?> object) {
+        return standIn(id, object, true);
     }
 
     /**
-     * Returns a stand-in for an object's pods, with their labels, requests and constraints, and a
-     * nameless claim if they seem to have one. Empty if the object seems to make no pods.
+     * Returns a stand-in for the pods of an object with a pod template, such as an Argo Rollout.
      */
-    public static Optional<PodState> guess(ObjectId id, Map<?, ?> object) {
-        @Nullable Object spec = object.get("spec");
-        // A custom resource's group must have a dot, which apps and batch lack.
-        boolean custom = id.group().contains(".");
-        boolean claims =
-                mentions(spec, CLAIMS)
-                        || (custom && mentions(spec, CLAIMS_OF_OPERATORS))
-                        || id.kind().equals("RabbitmqCluster");
-        boolean ofOperator =
-                custom
-                        && (BY_DEFAULT.contains(id.kind())
-                                || mentions(spec, Set.of("replicaCount", "podTemplate"))
-                                || !requests(new Field(spec, null, "spec")).isEmpty()
-                                || (spec instanceof Map<?, ?> fields
-                                        && OF_PODS.stream().anyMatch(fields::containsKey)));
-        if (WITHOUT_PODS.matcher(id.kind()).matches() || isBackup(id)) {
+    public static Optional<PodState> ofTemplate(ObjectId id, Map<?, ?> object) {
+        if (!(ValuePath.of("spec.template.spec.containers").read(object) instanceof List<?>)) {
             return Optional.empty();
         }
-        boolean makesPods = claims || ofOperator || mentions(spec, Set.of("containers"));
-        if (!makesPods) {
-            return Optional.empty();
-        }
-        PodState bare =
+        return Optional.of(standIn(id, object, mentions(object.get("spec"), CLAIMS)));
+    }
+
+    /**
+     * Returns a stand-in for the pods of a chart that was not rendered, if its values ask for
+     * storage or resources. This guess can only turn a yes into another answer.
+     */
+    public static Optional<PodState> ofChart(ObjectId id, Map<?, ?> object) {
+        boolean hasClaim =
+                mentions(object.get("spec"), CLAIMS)
+                        || mentions(
+                                object.get("spec"),
+                                Set.of(
+                                        "storage",
+                                        "storageClass",
+                                        "storageClassName",
+                                        "volume",
+                                        "persistence"));
+        return Optional.of(standIn(id, object, hasClaim))
+                .filter(pod -> hasClaim || !pod.needs().requests().isEmpty());
+    }
+
+    private static PodState standIn(ObjectId id, Map<?, ?> object, boolean hasClaim) {
+        return withTemplate(
                 PodState.pending(id.namespace(), id.name())
                         .with(pod ->
                                 pod.claims =
-                                        claims ? List.of(new PodState.Mount("", "")) : List.of());
-        return Optional.of(withTemplate(bare, Field.root(object)));
+                                        hasClaim ? List.of(new PodState.Mount("", "")) : List.of()),
+                Field.root(object));
     }
 
     private static PodState withTemplate(PodState bare, Field root) {

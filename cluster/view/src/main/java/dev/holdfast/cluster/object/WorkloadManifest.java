@@ -109,6 +109,10 @@ public final class WorkloadManifest {
         return id.group().equals("batch");
     }
 
+    private boolean isSuspended() {
+        return isJob() && (root.at("spec").at("suspend").flag() || spec.at("suspend").flag());
+    }
+
     private boolean isDeployment() {
         return id.kind().equals("Deployment");
     }
@@ -119,7 +123,10 @@ public final class WorkloadManifest {
      * all.
      */
     private int replicas(int running) {
-        int count = isPod() || isJob() ? 1 : spec.at("replicas").number(Math.max(1, running));
+        int count =
+                isSuspended()
+                        ? 0
+                        : isPod() || isJob() ? 1 : spec.at("replicas").number(Math.max(1, running));
         if (count < 0) {
             throw new MalformedObjectException("spec.replicas", "must not be negative");
         }

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 
 /**
  * Predicts the pods and claims that ECK, Elastic's operator, makes of an Elasticsearch resource,
@@ -50,12 +49,12 @@ final class EckPods {
                 reconciler.unknown(nodeSet.at("resources").path() + " is not checked");
             }
             removed.remove(name);
-            pool(reconciler, name, all, count, pod);
+            reconciler.statefulSet(name, all, count, pod);
             if (count > 0) {
                 rolesLeft.addAll(duties(pod.labels()));
             }
         }
-        removed.forEach(name -> pool(reconciler, name, all, 0, new PodTemplate()));
+        removed.forEach(name -> reconciler.statefulSet(name, all, 0, new PodTemplate()));
         if (!rolesLeft.contains("master")) {
             reconciler.unknown("no node would have the role master");
         }
@@ -65,19 +64,6 @@ final class EckPods {
                     .filter(duty -> !rolesLeft.contains(duty))
                     .forEach(duty -> reconciler.unknown("no node would have the role " + duty));
         }
-    }
-
-    private static void pool(
-            OperatorPlan reconciler,
-            String name,
-            Map<String, String> labels,
-            int count,
-            PodTemplate pod) {
-        reconciler.pool(
-                new PodState.Owner("StatefulSet", name),
-                reconciler.numbered(name, labels),
-                IntStream.range(0, count).boxed().toList(),
-                pod);
     }
 
     /**

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,6 +115,19 @@ final class OperatorPlan {
     /** Counts pods as members of the database, whatever becomes of them. */
     void include(Collection<PodState> pods) {
         pods.forEach(pod -> pod.owner().ifPresent(owner -> owners.add(owner.name())));
+    }
+
+    /**
+     * Records a StatefulSet that the operator wants.
+     *
+     * @param labels select its running pods
+     */
+    void statefulSet(String name, Map<String, String> labels, int replicas, PodTemplate template) {
+        pool(
+                new PodState.Owner("StatefulSet", name),
+                numbered(name, labels),
+                IntStream.range(0, replicas).boxed().toList(),
+                template);
     }
 
     /**
@@ -245,6 +259,8 @@ final class OperatorPlan {
                         database.namespace(),
                         "labels",
                         template.labels(),
+                        "annotations",
+                        template.annotations(),
                         "ownerReferences",
                         List.of(controller));
         Map<String, Object> pod =

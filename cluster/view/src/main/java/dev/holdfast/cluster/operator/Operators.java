@@ -11,8 +11,9 @@ import java.util.Optional;
 
 /**
  * Lets a plan, Holdfast's dry run of applying manifests, judge the resources of CloudNativePG,
- * Strimzi and ECK. Such a manifest has no pods: the operator makes them later. This class
- * recognises the resources, and has the class for their operator predict the pods and claims.
+ * Strimzi, ECK, Zalando's postgres-operator and the Prometheus operator. Such a manifest has no
+ * pods: the operator makes them later. This class recognises the resources, and has the class for
+ * their operator predict the pods and claims.
  */
 public final class Operators {
     /**
@@ -40,7 +41,12 @@ public final class Operators {
     public static Optional<ObjectId> databaseOf(Map<?, ?> object) {
         ObjectId id = ObjectId.of(object);
         return switch (id.type()) {
-            case CloudNativePgPods.CLUSTER, StrimziPods.KAFKA, EckPods.ELASTICSEARCH ->
+            case CloudNativePgPods.CLUSTER,
+                    StrimziPods.KAFKA,
+                    EckPods.ELASTICSEARCH,
+                    ZalandoPods.POSTGRESQL,
+                    PrometheusPods.PROMETHEUS,
+                    PrometheusPods.ALERTMANAGER ->
                     Optional.of(id);
             case StrimziPods.POOL -> Optional.of(StrimziPods.kafkaOf(object));
             default -> Optional.empty();
@@ -65,6 +71,11 @@ public final class Operators {
         switch (database.type()) {
             case CloudNativePgPods.CLUSTER -> CloudNativePgPods.reconcile(resource, reconciler);
             case EckPods.ELASTICSEARCH -> EckPods.reconcile(resource, reconciler);
+            case ZalandoPods.POSTGRESQL -> ZalandoPods.reconcile(resource, reconciler);
+            case PrometheusPods.PROMETHEUS ->
+                    PrometheusPods.reconcilePrometheus(resource, reconciler);
+            case PrometheusPods.ALERTMANAGER ->
+                    PrometheusPods.reconcileAlertmanager(resource, reconciler);
             default -> new StrimziPods(database, applied, present, reconciler).reconcile();
         }
         return reconciler.rollout();

@@ -17,6 +17,7 @@ final class PodTemplate {
     static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
 
     private final Map<String, String> labels = new LinkedHashMap<>();
+    private final Map<String, String> annotations = new LinkedHashMap<>();
     private final Map<Object, Object> spec = new LinkedHashMap<>();
     private final List<Claim> claims = new ArrayList<>();
 
@@ -65,6 +66,10 @@ final class PodTemplate {
 
     Map<String, String> labels() {
         return labels;
+    }
+
+    Map<String, String> annotations() {
+        return annotations;
     }
 
     List<Claim> claims() {

@@ -102,7 +102,7 @@ public final class GeneralRules {
                         SINGLE_POD,
                         Origin.GENERAL,
                         role(/* oneIsEnough= */ true, /* mayRestart= */ true),
-                        "It is down until its pod starts on a node that has its data.")
+                        "If its node fails, it is down until its pod starts on another node that can use its volume.")
                 : unknown(Uncertainty.OF_QUORUM.as(), Uncertainty.OF_QUORUM.because());
     }
 

@@ -6,6 +6,7 @@ import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.Quorum;
+import dev.holdfast.policy.Replication;
 import dev.holdfast.policy.Uncertainty;
 import dev.holdfast.policy.check.LabelSyntax;
 import dev.holdfast.policy.check.PolicyFinding;
@@ -122,6 +123,21 @@ final class DraftRole {
             comments.add("Remove uncertain when the database that it needs has a policy.");
         }
         role.set(role.uncertainty().map(own -> own.and(doubt)).orElse(doubt));
+    }
+
+    /**
+     * Says that each member has all data, where a preset only implies it. A user can then lower the
+     * factor before a scale-down. Three members or fewer cannot shrink and keep a majority.
+     */
+    void stateThatAllHoldAll(RoleMembers members) {
+        Replication replication = members.role().replication();
+        if (role.lacksSharing()
+                && replication.sharing() == Replication.By.Any
+                && replication.rack().isEmpty()
+                && replication.factor() > 3
+                && replication.factor() == members.all().size()) {
+            role.set(replication.amongAll(replication.factor()));
+        }
     }
 
     /** Makes the role only warn, even if its policy is enforced. */

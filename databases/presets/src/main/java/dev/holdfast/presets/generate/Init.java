@@ -87,6 +87,7 @@ public record Init(
         }
         Databases databases = Databases.of(view, presets, resources, judging);
         List<PolicyDraft> drafts = PolicyDrafts.of(databases, shown);
+        drafts.forEach(PolicyDraft::handOver);
         Map<PolicyDraft, PolicyDraft.Fixed> fixed = fix(drafts, databases.view());
         List<DataPlacementPolicy> stopped = new ArrayList<>();
         for (String namespace : namespaces) {

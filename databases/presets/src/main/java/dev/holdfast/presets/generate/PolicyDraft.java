@@ -16,6 +16,7 @@ import dev.holdfast.presets.recognition.PolicyTree;
 import dev.holdfast.presets.recognition.WantedPods;
 import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.reason.FactRemedy;
+import dev.holdfast.reason.Kubectl;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.status.PolicyReview;
 import dev.holdfast.view.Bystanders;
@@ -24,6 +25,7 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseNeed;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.RoleMembers;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -142,6 +144,14 @@ final class PolicyDraft {
      */
     void listZones(List<String> expected) {
         zones = expected;
+    }
+
+    /** Prepares the policy for a user, who changes its factor without the leader's help. */
+    void handOver() {
+        List<RoleMembers> members = databases.view().policy(generated.key()).orElseThrow().roles();
+        for (int i = 0; !isSkeleton() && i < roles.size(); i++) {
+            roles.get(i).stateThatAllHoldAll(members.get(i));
+        }
     }
 
     Optional<DataPlacementPolicy> stored() {
@@ -439,8 +449,12 @@ final class PolicyDraft {
                         .allMatch(NAME.asMatchPredicate());
         return plain && !owners.isEmpty()
                 ? Optional.of(
-                        "kubectl annotate -n %s %s %s=VALUE"
-                                .formatted(namespace(), String.join(" ", owners), WellKnown.DATA))
+                        "kubectl annotate -n %s %s %s=VALUE %s"
+                                .formatted(
+                                        namespace(),
+                                        String.join(" ", owners),
+                                        WellKnown.DATA,
+                                        Kubectl.FIELD_MANAGER))
                 : Optional.empty();
     }
 

@@ -47,6 +47,11 @@ final class WrittenRole {
         return Optional.ofNullable(fields.get("uncertain")).map(UNCERTAINTY::read);
     }
 
+    boolean lacksSharing() {
+        return fields.get("replication") instanceof Map<?, ?> replication
+                && !replication.containsKey("by");
+    }
+
     boolean hasQuorum() {
         return fields.containsKey("quorum");
     }

@@ -174,6 +174,12 @@ final class AdviceSearch {
                             .flatMap(_ ->
                                     withNewNode(index, List.of(memberChanges::includingCopies)))
                             .or(() -> moved));
+            if (found.isEmpty() && goal.reported().isEmpty()) {
+                add(
+                        found,
+                        index,
+                        search(unchanged, index, (trial, _) -> PolicyChanges.moreStandbys(trial)));
+            }
             // A new member is in no group of a report.
             if (found.isEmpty() && goal.reported().isEmpty()) {
                 add(found, index, search(unchanged, index, newMembers::of));

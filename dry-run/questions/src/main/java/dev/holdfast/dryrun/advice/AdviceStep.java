@@ -103,6 +103,8 @@ public record AdviceStep(
         RaiseFactor(Kind.AddMembers),
         /** A field of the policy says what the database does. */
         CorrectPolicy(Kind.CorrectPolicy),
+        /** More standbys acknowledge each write. */
+        AddSynchronous(Kind.AddMembers),
         /** Reads and writes need fewer members. */
         LowerQuorum(Kind.LowerQuorum);
 
@@ -153,6 +155,7 @@ public record AdviceStep(
                                     : "set factor " + to + " in the policy and the database";
                     case CorrectPolicy ->
                             "set replication " + to + " in the policy, if the database works so";
+                    case AddSynchronous -> "have the database keep " + to + " synchronous standbys";
                     case LowerQuorum -> "set quorum " + to + " in the policy";
                 };
         return note.isEmpty() ? clause : clause + " (" + note + ")";

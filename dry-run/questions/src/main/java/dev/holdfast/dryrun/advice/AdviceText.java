@@ -81,7 +81,9 @@ public final class AdviceText {
      * none yet.
      */
     public static void hintAtInit(Stream<Suggestion> shown, Lines lines) {
-        if (shown.flatMap(one -> one.steps().stream()).anyMatch(AdviceStep::editsPolicy)) {
+        if (shown.flatMap(one -> one.steps().stream())
+                .anyMatch(step ->
+                        step.editsPolicy() && step.action() != AdviceStep.Action.RaiseFactor)) {
             lines.add("  ", "There is no policy to change yet: holdfast init prints one.");
         }
     }

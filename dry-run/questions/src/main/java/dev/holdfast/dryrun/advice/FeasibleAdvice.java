@@ -55,6 +55,8 @@ public final class FeasibleAdvice {
     private static final String FOLLOWS =
             "Holdfast generated this policy, and raises its replication.factor by itself.";
 
+    private static final String NO_POLICY = "It has no policy, so only the database must change.";
+
     private FeasibleAdvice() {}
 
     /**
@@ -107,7 +109,8 @@ public final class FeasibleAdvice {
                                         || (zone && places.isOne(NamedPlaces.Kind.Zones)));
     }
 
-    private static boolean isUnreplicated(
+    /** Whether further pods of a role would not get a copy of its data, or not take over. */
+    public static boolean isUnreplicated(
             Databases databases, PolicyMembers policy, RoleMembers role) {
         @Nullable Known known = databases.known().get(policy.policy().key());
         if (known != null) {
@@ -217,7 +220,10 @@ public final class FeasibleAdvice {
                 result.set(
                         i,
                         policy.policy().generatedState().isEmpty()
-                                ? step
+                                ? (policy.policy().generated()
+                                                && step.action() == AdviceStep.Action.RaiseFactor
+                                        ? step.but(NO_POLICY)
+                                        : step)
                                 : step.but(
                                         step.action() == AdviceStep.Action.RaiseFactor
                                                 ? FOLLOWS
@@ -261,6 +267,7 @@ public final class FeasibleAdvice {
         }
         return now
                 ? step.by(Kubectl.scale(owner.namespace(), owner.name(), owner.replicas() + count))
+                        .but("Under Flux or Argo CD, commit the new replicas instead.")
                 : step.but("Do the other steps first, and ask again once all members run.");
     }
 

@@ -6,21 +6,27 @@ import dev.holdfast.dryrun.advice.AdviceStep.Action;
 import dev.holdfast.dryrun.advice.AdviceTrial.Option;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.MembersProof;
+import dev.holdfast.eviction.members.ProvingMembers;
 import dev.holdfast.eviction.members.Rebuild;
 import dev.holdfast.eviction.scaledown.LeftClaims;
+import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.DomainValue;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.FollowingCopy;
+import dev.holdfast.replica.HostData;
 import dev.holdfast.replica.RoleHealth;
 import dev.holdfast.status.StartTrouble;
 import dev.holdfast.status.Survival.GoalReport;
+import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Topology;
 import dev.holdfast.view.VolumeState;
+import dev.holdfast.whatif.MisplacedDisk;
 import dev.holdfast.whatif.PodPlaces;
 import dev.holdfast.whatif.Unparking;
 import dev.holdfast.whatif.WhatIf;
@@ -99,9 +105,26 @@ final class MemberChanges {
     Stream<Option> includingRebuilds(AdviceTrial trial, int goal) {
         return Stream.concat(
                 includingCopies(trial, goal),
-                membersInFailure(trial, goal).stream()
-                        .filter(pod -> mayBeEmptied(trial, pod, goal))
+                Stream.concat(
+                                trial.membersOfFailingGroup(goal).stream()
+                                        .filter(pod -> needsNewDisk(trial, pod))
+                                        .limit(MOST),
+                                membersInFailure(trial, goal).stream()
+                                        .filter(pod -> mayBeEmptied(trial, pod, goal)))
                         .flatMap(pod -> rebuild(trial, pod).stream()));
+    }
+
+    /**
+     * Whether a member is Pending because of its disk's place, and the others have all its data.
+     */
+    private boolean needsNewDisk(AdviceTrial trial, PodState pod) {
+        return !trial.isPrimary(pod)
+                && MisplacedDisk.besideWhom(trial.view(), pod).isPresent()
+                && places.of(trial.view(), pod).best().isEmpty()
+                && ProvingMembers.of(trial.view(), pod, Optional.empty(), places.now()).stream()
+                        .allMatch(proof ->
+                                proof instanceof MembersProof.Proven
+                                        || proof instanceof MembersProof.Unconfirmed);
     }
 
     /**
@@ -300,6 +323,10 @@ final class MemberChanges {
                 .isPresent()) {
             return Optional.empty();
         }
+        // Such a member would start empty.
+        if (pod.ready() && HostData.isOnlyStorage(trial.view(), pod) && !mayGo(trial.view(), pod)) {
+            return Optional.empty();
+        }
         return where.best()
                 .filter(to -> !pod.isOn(to.name()))
                 .map(to -> {
@@ -359,7 +386,17 @@ final class MemberChanges {
 
     private static AdviceStep step(AdviceTrial trial, Action action, PodState pod, NodeState to) {
         String zone = AdvicePlaces.zone(trial.policy().policy().spec().domains(), to);
-        return new AdviceStep(action, pod.name(), pod.node().orElse(""), to.name(), zone);
+        List<String> left =
+                pod.node().isEmpty() || pod.isOn(to.name())
+                        ? List.of()
+                        : HostData.of(trial.view(), pod);
+        String note =
+                left.isEmpty()
+                        ? zone
+                        : (zone.isEmpty() ? "" : zone + "; ")
+                                + "the data in its hostPath %s stays on %s"
+                                        .formatted(Wording.names(left), pod.node().orElseThrow());
+        return new AdviceStep(action, pod.name(), pod.node().orElse(""), to.name(), note);
     }
 
     private static Option run(AdviceStep step, PodState pod, NodeState to) {
@@ -407,7 +444,7 @@ final class MemberChanges {
     /** Only a member whose volumes cannot follow it out of the failure is worth emptying. */
     private boolean mayBeEmptied(AdviceTrial trial, PodState pod, int goal) {
         return !trial.isPrimary(pod)
-                && !pod.claims().isEmpty()
+                && (!pod.claims().isEmpty() || HostData.isOnlyStorage(trial.view(), pod))
                 && elsewhere(trial, pod)
                         .allMatch(move ->
                                 runsInFailure(
@@ -455,18 +492,32 @@ final class MemberChanges {
 
     /** Proposes to replace a member by one with new, empty volumes on its best node. */
     private Optional<Option> rebuild(AdviceTrial trial, PodState pod) {
-        return places.best(emptied(trial.view(), pod), pod)
+        // A new member is not pinned to the hostPath of the old one.
+        PodState next =
+                HostData.isOnlyStorage(trial.view(), pod) && !pod.constraints().affinity().isEmpty()
+                        ? NodeConstraints.without(pod, Domain.NODE.key())
+                        : pod;
+        return places.best(emptied(trial.view(), pod).apply(new Change.PodPut(next)), next)
                 .filter(to -> !pod.isOn(to.name()) || hasFaulted(trial, pod))
-                .map(to ->
-                        new Option(List.of(), newClaims(trial.view(), pod))
-                                .and(
-                                        run(
-                                                MoveAdvice.of(
-                                                        step(trial, Action.Rebuild, pod, to),
-                                                        trial,
-                                                        pod,
-                                                        places),
-                                                pod,
-                                                to)));
+                .map(to -> {
+                    AdviceStep step = step(trial, Action.Rebuild, pod, to);
+                    // holdfast move cannot take a pinned pod elsewhere.
+                    AdviceStep how =
+                            next.equals(pod) ? MoveAdvice.of(step, trial, pod, places) : step;
+                    return new Option(List.of(), newClaims(trial.view(), pod))
+                            .and(run(withDiskCaution(how, trial, pod), next, to));
+                });
+    }
+
+    /** A member that is down may have been the last to take a write. */
+    private static AdviceStep withDiskCaution(AdviceStep step, AdviceTrial trial, PodState pod) {
+        return MisplacedDisk.besideWhom(trial.view(), pod)
+                .filter(_ -> !step.isDoneByCommand())
+                .map(other ->
+                        step.but(
+                                "The disks of %s and %s are in one place. A new disk deletes the data of %1$s, so first check that the other members have its last writes."
+                                                .formatted(pod.name(), other)
+                                        + step.caution().map(" "::concat).orElse("")))
+                .orElse(step);
     }
 }

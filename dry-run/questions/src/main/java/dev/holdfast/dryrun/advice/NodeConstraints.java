@@ -5,6 +5,7 @@ import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.Role;
 import dev.holdfast.replica.DataPins;
+import dev.holdfast.replica.HostData;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.NodeAffinity;
@@ -46,6 +47,7 @@ final class NodeConstraints {
                 .flatMap(term -> term.labels().stream())
                 .map(Requirement::key)
                 .distinct()
+                .filter(key -> !key.equals(Domain.NODE.key()) || !hasHostPaths(trial))
                 .sorted(
                         Comparator.comparing((String key) -> !domains.contains(key))
                                 .thenComparing(Comparator.naturalOrder()))
@@ -151,7 +153,14 @@ final class NodeConstraints {
                 changes);
     }
 
-    private static PodState without(PodState pod, String key) {
+    /** Such a member is pinned to its data, and only a new member can replace it. */
+    private static boolean hasHostPaths(AdviceTrial trial) {
+        return trial.members().all().values().stream()
+                .anyMatch(pod -> !HostData.of(trial.view(), pod).isEmpty());
+    }
+
+    /** Returns a pod whose node affinity does not ask for a label. */
+    static PodState without(PodState pod, String key) {
         List<Term> terms =
                 pod.constraints().affinity().terms().stream()
                         .map(term ->

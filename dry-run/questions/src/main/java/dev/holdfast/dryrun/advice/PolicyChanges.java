@@ -2,6 +2,7 @@ package dev.holdfast.dryrun.advice;
 
 import dev.holdfast.dryrun.advice.AdviceStep.Action;
 import dev.holdfast.dryrun.advice.AdviceTrial.Option;
+import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.Replication;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -123,11 +125,54 @@ final class PolicyChanges {
         return labels.size() == 1 ? labels : Set.of();
     }
 
+    /**
+     * Proposes more synchronous standbys. A preset gives a primary with {@code n} of them the read
+     * quorum {@code factor - n}: among so many members, one has the last writes.
+     */
+    static Stream<Option> moreStandbys(AdviceTrial trial) {
+        Role role = trial.members().role();
+        int factor = role.replication().factor();
+        int write = role.quorum().writeOf(factor);
+        if (!trial.policy().policy().generated()
+                || role.replication().by().equals(Optional.of(Replication.By.Any))
+                || role.replication().erasure().isPresent()
+                || !(role.quorum().read().orElse(Amount.Word.Majority)
+                        instanceof Amount.Units(int read))
+                || write > factor - read + 1) {
+            return Stream.empty();
+        }
+        return IntStream.range(factor - read + 1, factor)
+                .boxed()
+                .flatMap(standbys ->
+                        option(
+                                new AdviceStep(
+                                        Action.AddSynchronous,
+                                        role.name(),
+                                        "",
+                                        String.valueOf(standbys),
+                                        ""),
+                                PolicyEdit.role(
+                                        trial.policy().policy(),
+                                        trial.roleIndex(),
+                                        "quorum",
+                                        Map.of(
+                                                "read",
+                                                factor - standbys,
+                                                "write",
+                                                write == 1 ? 1 : standbys + 1))));
+    }
+
     /** Proposes a quorum of one for reads and writes. */
     static Stream<Option> lowerQuorum(AdviceTrial trial) {
         Role role = trial.members().role();
         int factor = role.replication().factor();
-        if (role.replication().erasure().isPresent()
+        // A preset says by: Any where clients choose the quorum. Other databases have no such
+        // choice.
+        boolean isFixed =
+                trial.policy().policy().generated()
+                        && !role.replication().by().equals(Optional.of(Replication.By.Any));
+        if (isFixed
+                || role.replication().erasure().isPresent()
                 || (role.quorum().readOf(factor) == 1 && role.quorum().writeOf(factor) == 1)) {
             return Stream.empty();
         }

@@ -2,6 +2,7 @@ package dev.holdfast.dryrun.locality;
 
 import dev.holdfast.eviction.volume.VolumeRepair;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.ShellCommand;
 import dev.holdfast.replica.CopyPlaces;
 import dev.holdfast.replica.DataVolume;
@@ -239,7 +240,8 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
                                 "label",
                                 "namespace",
                                 namespace,
-                                WellKnown.LOCALITY + "=" + WellKnown.PREFERRED))
+                                WellKnown.LOCALITY + "=" + WellKnown.PREFERRED,
+                                Kubectl.FIELD_MANAGER))
                 .toList();
     }
 }

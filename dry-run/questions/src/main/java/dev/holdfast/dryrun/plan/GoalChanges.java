@@ -169,6 +169,8 @@ final class GoalChanges {
         return new GoalState(
                 goal.result(),
                 works,
-                returns ? "each pod starts again with its data" : Wording.because(chosen, goal));
+                returns
+                        ? "each pod starts again with its data"
+                        : Wording.because(chosen, goal, ", even without a further failure"));
     }
 }

@@ -23,6 +23,9 @@ import java.util.Set;
  * becomes an objection.
  */
 final class ManifestAccounts {
+    private static final String INSTALL_IT =
+            "install it in a test cluster, and run holdfast survive there";
+
     private ManifestAccounts() {}
 
     /**
@@ -75,15 +78,17 @@ final class ManifestAccounts {
                     && (object.pod()
                                     .filter(pod -> mayHaveData(view, pod) || !applied.makePods())
                                     .isPresent()
-                            || (unrendered.isPresent() && !applied.makePods()))) {
+                            || (unrendered.isPresent() && !applied.makeLastingPods()))) {
                 objections.doubtPodsLeftOut(
                         "%s %s is not planned".formatted(object.kind(), object.name()),
                         ToDo.of(
                                 unrendered
                                         .map(UnrenderedKind::howToRender)
                                         .orElse(
-                                                "install it, and run holdfast survive. A plan knows StatefulSets, Deployments, Jobs and Pods, up to %d pods"
-                                                        .formatted(PlacementReview.MOST_PODS))));
+                                                "%s. A plan knows StatefulSets, Deployments, Jobs, Pods and the resources of five operators, up to %d pods"
+                                                        .formatted(
+                                                                INSTALL_IT,
+                                                                PlacementReview.MOST_PODS))));
             } else if (object.use() == Use.unplanned) {
                 unrendered.ifPresent(kind ->
                         objections.note(
@@ -95,12 +100,7 @@ final class ManifestAccounts {
                                 .formatted(object.kind(), object.name()));
             }
         }
-        if (scope.isEverything()
-                && !scope.takesNodes()
-                && !applied.objects().isEmpty()
-                && applied.objects().stream().allMatch(object -> object.use() == Use.unrelated)) {
-            objections.doubt("the manifest has nothing to plan");
-        }
+        doubtIfEmpty(applied, scope, objections);
         return applied.objects().stream()
                 .map(object ->
                         object.use() == Use.planned
@@ -110,6 +110,35 @@ final class ManifestAccounts {
                                 : object)
                 .map(AppliedObject::of)
                 .toList();
+    }
+
+    /** A yes would be about something else than the objects that the user cares about. */
+    private static void doubtIfEmpty(
+            Manifests applied, PlanScope scope, PlanObjections objections) {
+        if (applied.objects().isEmpty()
+                || scope.takesNodes()
+                || applied.concernAll()
+                || applied.makeLastingPods()
+                || !(scope.isEverything() || scope.isOnlyPlacement())) {
+            return;
+        }
+        List<String> unknown =
+                applied.objects().stream()
+                        .filter(object ->
+                                object.use() == Use.unplanned
+                                        && object.pod().isEmpty()
+                                        && UnrenderedKind.of(object.kind()).isEmpty())
+                        .map(object -> object.kind() + " " + object.name())
+                        .toList();
+        if (!unknown.isEmpty()) {
+            objections.doubtPodsLeftOut(
+                    "Holdfast does not know which pods come of " + Wording.names(unknown),
+                    ToDo.of("if that is a database, " + INSTALL_IT));
+        } else if (applied.objects().stream().allMatch(object -> object.use() == Use.unrelated)) {
+            objections.doubt(
+                    "the manifest has nothing to plan",
+                    ToDo.of("add the workloads, or the resources of their operators"));
+        }
     }
 
     private static void skip(
@@ -171,7 +200,8 @@ final class ManifestAccounts {
                                 !affinity.isEmpty() && view.matching(affinity).length == 0)
                         .isPresent()) {
             objections.podCannotStart(
-                    "no node matches the nodeSelector and the node affinity of " + name);
+                    "no node matches the nodeSelector and the node affinity of " + name,
+                    ToDo.of("correct them in %s, or label a node".formatted(name)));
         }
         for (String resource : List.of("cpu", "memory")) {
             long request = object.pod().map(pod -> pod.needs().requests().get(resource)).orElse(0L);
@@ -180,7 +210,10 @@ final class ManifestAccounts {
                             .allMatch(node ->
                                     node.allocatable().getOrDefault(resource, request) < request)) {
                 objections.podCannotStart(
-                        "no node has the %s for a pod of %s".formatted(resource, name));
+                        "no node has the %s for a pod of %s".formatted(resource, name),
+                        ToDo.of(
+                                "request less %s in %s, or add a larger node"
+                                        .formatted(resource, name)));
             }
         }
     }

@@ -39,8 +39,13 @@ public record Manifests(
      * those pods.
      */
     public boolean makePods() {
+        return !workloads.isEmpty() || makeLastingPods();
+    }
+
+    /** Returns whether the objects create other pods than those of Jobs and hooks. */
+    boolean makeLastingPods() {
         return !rollouts.isEmpty()
-                || !workloads.isEmpty()
+                || workloads.stream().anyMatch(workload -> !workload.passing())
                 || changes.stream().anyMatch(Change.StatefulSetPut.class::isInstance);
     }
 

@@ -1,6 +1,7 @@
 package dev.holdfast.dryrun.plan;
 
 import dev.holdfast.fit.Provisioning;
+import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.VolumeInUse;
@@ -40,6 +41,11 @@ final class NewClaimVolumes {
     private static final Pattern ZONAL =
             Pattern.compile(
                     "(ebs|pd|disk|diskplugin|blockvolume|cinder)\\.csi\\..*|csi\\.(hetzner|scaleway|exoscale)\\..*");
+
+    /** Kubernetes takes a volume that is reserved for the claim, and else the smallest. */
+    private static final Comparator<FreeVolume> BEST_FIRST =
+            Comparator.comparing((FreeVolume volume) -> volume.reservedFor().isEmpty())
+                    .thenComparingLong(FreeVolume::size);
 
     /** Where the data of a new volume will be. */
     enum Kind {
@@ -154,7 +160,9 @@ final class NewClaimVolumes {
             for (DataVolume data : DataVolume.allOf(after, pod)) {
                 if (data.claim() != null
                         && !data.claim().hasPlace()
-                        && !data.claim().request().chooses()) {
+                        && data.claim().request().chooses()) {
+                    after = boundToChosen(after, data.claim());
+                } else if (data.claim() != null && !data.claim().hasPlace()) {
                     after = boundEarly(after, data.claim());
                     data.claim()
                             .storageClass()
@@ -205,6 +213,42 @@ final class NewClaimVolumes {
                                 Optional.empty())));
     }
 
+    /**
+     * Binds a new claim with a selector, or without a StorageClass, if exactly one PersistentVolume
+     * suits it best. Among equals, Kubernetes takes any.
+     */
+    private ClusterView boundToChosen(ClusterView view, ClaimState claim) {
+        if (before.claim(claim.namespace(), claim.name()) != null
+                || claim.storageClass()
+                        .map(view::storageClass)
+                        .filter(made -> !made.immediate())
+                        .isPresent()) {
+            return view;
+        }
+        List<FreeVolume> free = freeFor(view, claim);
+        return free.isEmpty()
+                        || (free.size() > 1 && BEST_FIRST.compare(free.get(0), free.get(1)) == 0)
+                ? view
+                : view.apply(new Change.ClaimPut(claim.boundTo(free.getFirst().name())));
+    }
+
+    /** Returns the PersistentVolumes that a claim may get, the best first. */
+    private static List<FreeVolume> freeFor(ClusterView view, ClaimState claim) {
+        return view.listed()
+                .about(FreeVolume.class, claim.storageClass().orElse(""))
+                .filter(volume ->
+                        volume.satisfies(claim)
+                                && view.claimOf(volume.name()) == null
+                                && (volume.reservedFor().isEmpty()
+                                        ? claim.request()
+                                                .selector()
+                                                .orElse(LabelSelector.EVERYTHING)
+                                                .matches(volume.labels())
+                                        : volume.reservedFor().equals(claim.key())))
+                .sorted(BEST_FIRST.thenComparing(FreeVolume::name))
+                .toList();
+    }
+
     private ClusterView boundEarly(ClusterView view, ClaimState claim) {
         @Nullable StorageClassState storageClass =
                 claim.storageClass().map(view::storageClass).orElse(null);
@@ -215,19 +259,7 @@ final class NewClaimVolumes {
             return view;
         }
         Optional<FreeVolume> free =
-                view.listed()
-                        .about(FreeVolume.class, claim.storageClass().orElse(""))
-                        .filter(volume ->
-                                atOnce
-                                        && volume.satisfies(claim)
-                                        && view.claimOf(volume.name()) == null
-                                        && (volume.reservedFor().isEmpty()
-                                                || volume.reservedFor().equals(claim.key())))
-                        .min(
-                                Comparator.comparing((FreeVolume volume) ->
-                                                volume.reservedFor().isEmpty())
-                                        .thenComparingLong(FreeVolume::size)
-                                        .thenComparing(FreeVolume::name));
+                atOnce ? freeFor(view, claim).stream().findFirst() : Optional.empty();
         if (free.isPresent()) {
             return view.apply(new Change.ClaimPut(claim.boundTo(free.get().name())));
         }

@@ -129,7 +129,10 @@ final class PlacementAnswer {
         ClusterView scaled = classes.boundEarly(added, newPods, objections);
         PlannedCopies copies =
                 new PlannedCopies(
-                        WhatIf.drained(scaled, named.drained()), newPods, classes, stepLimit);
+                        WhatIf.drained(scaled, named.drained()),
+                        withWaitingPods(newPods, scaled, named),
+                        classes,
+                        stepLimit);
         Stream.concat(
                         resizing.gone().stream(),
                         applied.workloads().stream()
@@ -247,6 +250,19 @@ final class PlacementAnswer {
                 .flatMap(namespace -> view.pendingPods(namespace).stream())
                 .filter(new PlannedAdmission(situation.view(), stepLimit)::isNew)
                 .sorted(IN_TURN)
+                .toList();
+    }
+
+    /** Adds the pods that are Pending already. Their unbound claims get new volumes, too. */
+    private List<PodState> withWaitingPods(
+            List<PodState> newPods, ClusterView view, PlanScope scope) {
+        return Stream.concat(
+                        newPods.stream(),
+                        view.namespacesWithPendingPods().stream()
+                                .flatMap(namespace -> view.pendingPods(namespace).stream())
+                                .filter(pod ->
+                                        !scope.takesNodes() && scope.has(pod) && isWaiting(pod))
+                                .sorted(IN_TURN))
                 .toList();
     }
 
@@ -472,7 +488,8 @@ final class PlacementAnswer {
                                 SpreadingField.of(
                                         placed, ManifestAccounts.members(placed, policy.policy()))
                                         .stream())
-                        .findFirst(),
+                        .distinct()
+                        .reduce((one, other) -> one + "; and " + other),
                 assumed
                         ? "apply a policy with enforcement: Enforce; holdfast init prints one once the database has pods"
                         : PolicyRemedy.toEnforce(

@@ -65,7 +65,7 @@ public record PlacementReview(
                     Optional<Map<String, Object>> state,
             @Doc(
                             "An object or a List of objects that are taken as applied: StatefulSets, Deployments, Jobs, Pods, resources of"
-                                    + " CloudNativePG, Strimzi and ECK, ConfigMaps, policies, nodes, StorageClasses or claims.")
+                                    + " CloudNativePG, Strimzi, ECK, Zalando's postgres-operator and the Prometheus operator, ConfigMaps, policies, nodes, StorageClasses or claims.")
                     @Schema.Free
                     Optional<Map<String, Object>> apply,
             @Doc("Another number of replicas for the StatefulSet.")

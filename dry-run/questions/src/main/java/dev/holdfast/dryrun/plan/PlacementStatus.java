@@ -3,11 +3,6 @@ package dev.holdfast.dryrun.plan;
 import static dev.holdfast.policy.PolicyStatus.Result.FAIL;
 import static dev.holdfast.policy.PolicyStatus.Result.UNKNOWN;
 
-import dev.holdfast.dryrun.advice.Advice;
-import dev.holdfast.dryrun.advice.AdviceStep;
-import dev.holdfast.dryrun.advice.FeasibleAdvice;
-import dev.holdfast.dryrun.advice.SearchBudget;
-import dev.holdfast.dryrun.advice.Suggestion;
 import dev.holdfast.dryrun.plan.PlacementReview.Conclusion;
 import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
 import dev.holdfast.dryrun.plan.PlacementReview.Member;
@@ -40,7 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -64,9 +59,6 @@ record PlacementStatus(
         PlanObjections objections,
         Map<String, Member> members,
         boolean hasManifest) {
-    /** Limits the changes that are tried for advice. Each costs a millisecond or more. */
-    private static final int MOST_TRIALS = 100;
-
     /**
      * Judges the planned state, and returns the answer.
      *
@@ -77,8 +69,10 @@ record PlacementStatus(
             PlannedState state,
             Set<String> asked,
             List<PlacementReview.AppliedObject> objects) {
-        PlanSummary summary = new PlanSummary(objections, hasManifest);
         ClusterView after = state.atBest();
+        UnaryOperator<String> title =
+                policy -> hasManifest ? ManifestOwner.title(after, policy) : policy;
+        PlanSummary summary = new PlanSummary(objections, hasManifest, title);
         PlanScope scope = state.scope();
         Set<String> untouched = untouched(databases, after, scope);
         // A workload that no policy or preset describes counts only if the question affects it.
@@ -109,7 +103,12 @@ record PlacementStatus(
                         goals.stream()
                                 .filter(goal -> fails(goal) && !goal.before().equals(goal.after()))
                                 .toList();
-                advise(databases, state, broken.isEmpty() ? goals : broken);
+                new PlanAdvice(databases, after, spec.drain(), situation.now())
+                        .of(
+                                broken.isEmpty()
+                                        ? goals.stream().filter(PlacementStatus::fails).toList()
+                                        : broken)
+                        .ifPresent(objections::help);
                 if (!scope.drained().isEmpty()) {
                     compareWithLoss(databases, scope, policies, goals);
                 }
@@ -126,7 +125,7 @@ record PlacementStatus(
                     });
             if (!objections.isNo() && goals.stream().anyMatch(PlacementStatus::fails)) {
                 objections.note(
-                        "The answer says whether the data works after the loss. The table says whether it would survive a further loss; a drain needs that for a yes.");
+                        "The verdict is about this loss alone. The column THEN shows whether the database would also survive a second failure afterwards.");
             }
         }
         if (!scope.drained().isEmpty()) {
@@ -155,7 +154,7 @@ record PlacementStatus(
                                 spec.lose(),
                                 List.copyOf(members.values()),
                                 goals,
-                                assumptions(databases, policies, scope))
+                                assumptions(databases, policies, scope, title))
                         .with(objects),
                 leftOut);
     }
@@ -256,7 +255,7 @@ record PlacementStatus(
                         Set.of(),
                         List.of(),
                         List.of());
-        return new PlanSummary(limit, false)
+        return new PlanSummary(limit, false, UnaryOperator.identity())
                 .status(scope, List.of(), List.of(), List.of(), List.of())
                 .with(applied.objects().stream().map(PlacementReview.AppliedObject::of).toList());
     }
@@ -266,7 +265,10 @@ record PlacementStatus(
      * can.
      */
     private static List<String> assumptions(
-            Databases databases, Set<String> policies, PlanScope scope) {
+            Databases databases,
+            Set<String> policies,
+            PlanScope scope,
+            UnaryOperator<String> title) {
         Map<List<String>, List<String>> names = new LinkedHashMap<>();
         databases
                 .known()
@@ -277,7 +279,7 @@ record PlacementStatus(
                                                 known.database() + ": " + known.basis().sentences(),
                                                 scope.isEverything() ? policy : ""),
                                         _ -> new ArrayList<>())
-                                .add(policy);
+                                .add(title.apply(policy));
                     }
                 });
         return names.entrySet().stream()
@@ -439,46 +441,6 @@ record PlacementStatus(
                     }
                 });
         return stuck;
-    }
-
-    /** Adds the best advice for the first role with a failing goal. */
-    private void advise(Databases databases, PlannedState state, List<GoalChange> goals) {
-        ClusterView after = state.atBest();
-        SearchBudget budget = SearchBudget.of(MOST_TRIALS);
-        Set<List<String>> failing =
-                goals.stream()
-                        .filter(PlacementStatus::fails)
-                        .map(goal -> List.of(goal.policy(), goal.role()))
-                        .collect(Collectors.toSet());
-        for (PolicyMembers policy : Advice.policies(after)) {
-            for (int role = 0; role < policy.roles().size(); role++) {
-                String key = policy.policy().key();
-                String name = policy.roles().get(role).role().name();
-                if (failing.contains(List.of(key, name))) {
-                    FeasibleAdvice.of(
-                                    databases,
-                                    policy,
-                                    role,
-                                    Advice.of(after, policy, role, situation.now(), budget))
-                            .best()
-                            .ifPresent(best -> objections.help(toDo(best)));
-                    return;
-                }
-            }
-        }
-    }
-
-    /**
-     * Returns a suggestion without its commands, since they would apply to a cluster that does not
-     * exist yet.
-     */
-    private ToDo toDo(Suggestion best) {
-        boolean undoes =
-                best.steps().stream()
-                        .anyMatch(step ->
-                                step.action() == AdviceStep.Action.Uncordon
-                                        && spec.drain().contains(step.subject()));
-        return ToDo.of((undoes ? "after the drain, " : "") + best.text());
     }
 
     private static boolean holdsAfterFailover(GoalChange goal, ClusterView after) {

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,13 +57,14 @@ public final class PlacementText {
 
         questions(status).forEach(line -> lines.add("", line));
         lines.verdict(status.summary(), status.verdict().result());
+        status.next().ifPresent(next -> lines.toDo(new ToDo(next, status.commands())));
         List<String> more = status.moreReasons();
         int shown = compact ? 1 : MOST_REASONS;
         more.stream().limit(shown).forEach(one -> lines.add("", "Also: " + one + "."));
         if (more.size() > shown) {
             lines.add("", "-o json lists all reasons.");
         }
-        status.next().ifPresent(next -> lines.toDo(new ToDo(next, status.commands())));
+
         unknowns(status, more.stream().limit(shown).toList()).forEach(line -> lines.add("", line));
         status.notes().forEach(note -> lines.add("", "Note: " + note));
         if (!status.members().isEmpty()) {
@@ -363,10 +365,29 @@ public final class PlacementText {
                                                     : Wording.count(names.size(), "other object"))
                                             + ".";
                             case unrelated -> "Of no concern: " + names.size() + ".";
-                            case unplanned -> "Not planned: " + String.join(", ", names) + ".";
+                            case unplanned -> "Not planned: " + unplanned(status) + ".";
                         });
             }
         }
         return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
+    }
+
+    /** Names the objects that are not planned. More than three of one kind are counted. */
+    private static String unplanned(Status status) {
+        Map<String, List<String>> byKind =
+                status.objects().stream()
+                        .filter(each -> each.use().equals(ManifestObject.Use.unplanned.name()))
+                        .collect(
+                                groupingBy(
+                                        PlacementReview.AppliedObject::kind,
+                                        LinkedHashMap::new,
+                                        mapping(
+                                                each -> each.kind() + " " + each.name(),
+                                                Collectors.toList())));
+        List<String> parts = new ArrayList<>();
+        byKind.forEach((kind, names) ->
+                parts.addAll(
+                        names.size() > 3 ? List.of(names.size() + " of kind " + kind) : names));
+        return String.join(", ", parts);
     }
 }

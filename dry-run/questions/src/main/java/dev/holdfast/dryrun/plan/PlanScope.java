@@ -43,6 +43,8 @@ record PlanScope(
         List<NodeState> drained,
         List<NodeState> lost) {
     private static final int NAMED = 10;
+    private static final Set<String> PLAIN_OWNERS =
+            Set.of("ReplicaSet", "ReplicationController", "DaemonSet", "Job");
 
     /**
      * Looks up everything that a question names.
@@ -254,7 +256,15 @@ record PlanScope(
 
     /** Whether the question names this pod's database, or all. */
     boolean has(PodState pod) {
-        return isEverything() || isOwned(pod, owners) || pods.contains(pod.key());
+        return isEverything()
+                || (isOwned(pod, owners) && !isNamesake(pod))
+                || pods.contains(pod.key());
+    }
+
+    /** An application's Deployment or Job may have the name of its database. */
+    private boolean isNamesake(PodState pod) {
+        return !(statefulSets.isEmpty() && rollouts.isEmpty())
+                && pod.owner().filter(owner -> PLAIN_OWNERS.contains(owner.kind())).isPresent();
     }
 
     /** Returns whether the question drains or loses nodes. */

@@ -14,20 +14,28 @@ import dev.holdfast.status.DatabaseHealth;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.Rollout;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
  * Turns the objections that a plan has collected into its verdict and the sentences of its answer.
  */
 final class PlanSummary {
+    private static final String NO_STEP = "Holdfast knows no step that makes this a yes";
+
     private final PlanObjections objections;
     private final boolean hasManifest;
 
-    private final List<String> outages = new ArrayList<>();
+    private final UnaryOperator<String> title;
+
+    /** The databases with an outage that their policies allow, by what does not work meanwhile. */
+    private final Map<String, List<String>> outages = new LinkedHashMap<>();
 
     private Optional<Evidence> evidence = Optional.empty();
 
@@ -39,7 +47,11 @@ final class PlanSummary {
 
     private final Set<String> aside = new TreeSet<>();
 
-    PlanSummary(PlanObjections objections, boolean hasManifest) {
+    /**
+     * @param title names a policy for people
+     */
+    PlanSummary(PlanObjections objections, boolean hasManifest, UnaryOperator<String> title) {
+        this.title = title;
         this.objections = objections;
         this.hasManifest = hasManifest;
     }
@@ -83,17 +95,20 @@ final class PlanSummary {
                                     "`"
                                             + goal.goal()
                                             + "` of "
-                                            + goal.policy()
+                                            + title.apply(goal.policy())
                                             + ": "
                                             + after.because()));
         } else if (after.result() == PolicyStatus.Result.FAIL) {
             if (goal.before().filter(after::equals).isPresent()) {
                 objections.failsAlready(
                         "`%s` of %s fails already: %s"
-                                .formatted(goal.goal(), goal.policy(), after.because()));
+                                .formatted(
+                                        goal.goal(), title.apply(goal.policy()), after.because()));
             } else {
                 objections.add(
-                        true, "in " + goal.policy() + ", " + after.because(), Optional.empty());
+                        true,
+                        "in " + title.apply(goal.policy()) + ", " + after.because(),
+                        Optional.empty());
             }
         }
     }
@@ -126,7 +141,7 @@ final class PlanSummary {
                                     left.text(),
                                     String.join(", ", stuck)));
         } else if (!left.lost().isEmpty()) {
-            outages.add("in " + policy + " " + left.text());
+            outages.computeIfAbsent(left.text(), _ -> new ArrayList<>()).add(policy);
         }
     }
 
@@ -167,7 +182,13 @@ final class PlanSummary {
                         scope,
                         objections.isStop(scope),
                         untouched,
-                        outages,
+                        outages.entrySet().stream()
+                                .map(each ->
+                                        "in "
+                                                + Wording.names(each.getValue())
+                                                + " "
+                                                + each.getKey())
+                                .toList(),
                         data.equals(Optional.of(Verdict.YES)) ? uncovered.survived() : Set.of(),
                         uncovered.workloads());
         String summary =
@@ -229,6 +250,14 @@ final class PlanSummary {
                                                             what.commands()))
                                             .stream())
                             .findFirst();
+        }
+        if (toDo.isEmpty() && verdict == Verdict.NO) {
+            toDo =
+                    Optional.of(
+                            ToDo.of(
+                                    lose.isEmpty() || pods == Verdict.NO
+                                            ? NO_STEP
+                                            : "run holdfast survive, which names the changes that let a database survive this loss"));
         }
         return new Status(
                 verdict,

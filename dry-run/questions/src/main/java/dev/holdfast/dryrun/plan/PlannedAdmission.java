@@ -2,6 +2,7 @@ package dev.holdfast.dryrun.plan;
 
 import dev.holdfast.fit.LimitRanges;
 import dev.holdfast.fit.PodAdmission;
+import dev.holdfast.reason.ToDo;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ListedFact;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * @param before the cluster without the plan
  */
 record PlannedAdmission(ClusterView before, StepLimit stepLimit) {
+    static final ToDo CHANGE_POD_OR_RULE =
+            ToDo.of("change the pod template, or the rule of the namespace that refuses it");
+
     /** One object, since amounts are in thousandths. */
     private static final long ONE = 1000;
 

@@ -55,6 +55,11 @@ final class PlannedCopies {
     /** The new volumes, by the {@code namespace/name} of their claims. */
     private final Map<String, NewVolume> volumes = new LinkedHashMap<>();
 
+    /** The unbound claims without a StorageClass. Their volumes may be anywhere. */
+    private final Map<String, ClaimState> choosing = new HashMap<>();
+
+    private final ZonalDisks zonalDisks;
+
     private final Set<String> placedByChance = new HashSet<>();
 
     /**
@@ -93,6 +98,12 @@ final class PlannedCopies {
         this.stepLimit = stepLimit;
         Map<ClaimState, PodState> claims = new LinkedHashMap<>();
         pods.forEach(pod -> newClaims(view, pod).forEach(claim -> claims.putIfAbsent(claim, pod)));
+        pods.stream()
+                .flatMap(pod -> DataVolume.allOf(view, pod).stream())
+                .filter(DataVolume::unbound)
+                .map(data -> requireNonNull(data.claim()))
+                .filter(claim -> claim.request().withoutClass())
+                .forEach(claim -> choosing.put(claim.key(), claim));
         Map<String, StorageRoom.Demand> demands = demands(view, claims.keySet());
         Map<List<Object>, NewVolumeChecks> known = new HashMap<>();
         claims.forEach((claim, pod) -> {
@@ -137,6 +148,18 @@ final class PlannedCopies {
                                     .or(() -> ofFileServer(claim, storageClass, checks)),
                             checks));
         });
+        Map<PodState, StorageClassState> early = new LinkedHashMap<>();
+        volumes.values().stream()
+                .filter(volume ->
+                        volume.kind == NewClaimVolumes.Kind.ZONAL
+                                && volume.storageClass.immediate())
+                .forEach(volume -> early.put(volume.pod, volume.storageClass));
+        this.zonalDisks = new ZonalDisks(view, early, stepLimit);
+    }
+
+    /** Whether a pod gets a node in whichever zone its disk is made. */
+    boolean fitsInAnyZone(PodState pod) {
+        return zonalDisks.fitsInAnyZone(pod);
     }
 
     /** The selector changes nothing if the file server can run beside any copy. */
@@ -264,6 +287,9 @@ final class PlannedCopies {
 
     private ClusterView best(ClusterView placed, Collection<NewVolume> some, List<NodeState> lost) {
         ClusterView after = placed;
+        for (ClaimState claim : choosing.values()) {
+            after = NewClaimVolumes.bound(after, claim, VolumeState.unchosen(claim));
+        }
         Map<String, Map<String, Set<String>>> byPolicy = new HashMap<>();
         for (NewVolume volume : some) {
             Map<String, Set<String>> users =

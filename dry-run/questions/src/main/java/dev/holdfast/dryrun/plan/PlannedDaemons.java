@@ -110,7 +110,10 @@ record PlannedDaemons(PlannedAdmission admission, PlanObjections objections, Ste
                                                                     nodes.size() - 1,
                                                                     "other node")),
                                     room.obstacle(pod, nodes.getFirst()).orElseThrow().message()),
-                    help);
+                    help.or(() ->
+                            room.obstacle(pod, nodes.getFirst())
+                                    .map(obstacle ->
+                                            ToDo.of(obstacle.fix(nodes.getFirst().name())))));
         }
     }
 
@@ -136,7 +139,8 @@ record PlannedDaemons(PlannedAdmission admission, PlanObjections objections, Ste
                     .ifPresent(why ->
                             objections.podCannotStart(
                                     "the API server would refuse a pod of DaemonSet %s: %s"
-                                            .formatted(daemonSet.key(), why)));
+                                            .formatted(daemonSet.key(), why),
+                                    PlannedAdmission.CHANGE_POD_OR_RULE));
         }
         return after;
     }

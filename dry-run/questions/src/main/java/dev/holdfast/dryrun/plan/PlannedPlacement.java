@@ -16,6 +16,7 @@ import dev.holdfast.policy.Domain;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.ToDo;
+import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.status.StartTrouble;
 import dev.holdfast.view.Change;
@@ -28,6 +29,7 @@ import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.SchedulingConstraints;
 import dev.holdfast.view.StorageTaint;
 import dev.holdfast.view.Topology;
+import dev.holdfast.view.VolumeState;
 import dev.holdfast.whatif.PodPlaces;
 import dev.holdfast.whatif.Successors;
 import dev.holdfast.whatif.WhatIf;
@@ -141,7 +143,8 @@ final class PlannedPlacement {
             Optional<String> refusal = admission.refusal(view, pod);
             if (refusal.isPresent()) {
                 objections.podCannotStart(
-                        "the API server would refuse %s: %s".formatted(pod.key(), refusal.get()));
+                        "the API server would refuse %s: %s".formatted(pod.key(), refusal.get()),
+                        PlannedAdmission.CHANGE_POD_OR_RULE);
                 return notStarted(pod, refusal, List.of());
             }
         }
@@ -158,7 +161,24 @@ final class PlannedPlacement {
                 return notStarted(pod, Optional.of("its claim gets no volume"), List.of());
             }
         }
-        return scheduled(pod);
+        Optional<String> lost = nodesAreLost ? claimWithoutCopy(pod) : Optional.empty();
+        return lost.isPresent()
+                ? notStarted(
+                        pod,
+                        lost.map("no copy of the volume of PVC %s is left"::formatted),
+                        List.of())
+                : scheduled(pod);
+    }
+
+    /** kube-scheduler would give such a pod a node, but its volume could not be attached. */
+    private Optional<String> claimWithoutCopy(PodState pod) {
+        return DataVolume.allOf(view, pod).stream()
+                .filter(data ->
+                        data.copies() instanceof VolumeState.Copies.Listed listed
+                                && listed.withData().findAny().isPresent()
+                                && listed.withData().allMatch(leaving::contains))
+                .map(data -> data.mount().claim())
+                .findFirst();
     }
 
     private Member notStarted(PodState pod, Optional<String> because, List<Refusal> refused) {

@@ -114,10 +114,13 @@ record PlannedVolumes(ClusterView view, PlanObjections objections) {
         if (chooses != null && !anyPlaceServes(pod, requireNonNull(view.storageClass(chooses)))) {
             Optional<CopyHosts> hosts = copies.hostsOf(requireNonNull(volume.claim()));
             if (hosts.filter(its -> followsAnyCopy(pod, its, room)).isEmpty()) {
-                objections.notModelled(
+                String unknown =
                         "where StorageClass "
                                 + chooses
-                                + " makes volumes: it does not wait for the pod");
+                                + " makes volumes: it does not wait for the pod";
+                if (!copies.fitsInAnyZone(pod)) {
+                    objections.notModelled(unknown);
+                }
                 objections.helpIfUnknown(
                         ToDo.of(
                                 copies.isUnknown(requireNonNull(volume.claim()))
@@ -143,7 +146,8 @@ record PlannedVolumes(ClusterView view, PlanObjections objections) {
                                     named.map("StorageClass "::concat)
                                             .orElse("default StorageClass")),
                     ToDo.of("name a StorageClass of the cluster", "kubectl get storageclasses"));
-        } else if (named.map(view::storageClass).isEmpty()) {
+        } else if (named.map(view::storageClass).isEmpty()
+                && !requireNonNull(volume.claim()).request().withoutClass()) {
             objections.notModelled(
                     "where volumes can be made: "
                             + named.map(name -> "StorageClass " + name + " is not in the state")
@@ -265,7 +269,7 @@ record PlannedVolumes(ClusterView view, PlanObjections objections) {
                                 StorageClassState.defaultsIn(view).stream()
                                         .findFirst()
                                         .map(StorageClassState::name)
-                                        .filter(_ -> !claim.request().chooses()))
+                                        .filter(_ -> !claim.request().withoutClass()))
                         .orElse("");
         return free.reservedFor().isEmpty()
                 ? free.storageClass().equals(ofClaim) && free.satisfies(claim)

@@ -69,6 +69,9 @@ final class PlannedWorkloads {
         for (PlannedWorkload workload : applied.workloads()) {
             workload.pods().forEach(pod -> stepLimit.countNewPods(pod, 1));
             doubtTolerations(view, workload);
+            if (workload.passing() && workload.pods().isEmpty()) {
+                objections.note("%s is suspended, so it makes no pod.".formatted(workload.key()));
+            }
             if (workload.daemon().isPresent()) {
                 PodState pod = templates.admitted(view, workload, workload.daemon().get());
                 after =
@@ -331,7 +334,9 @@ final class PlannedWorkloads {
         for (PodState pod : workload.pods()) {
             if (pod.owner().isEmpty()
                     && scope.drainedOrLost().stream().anyMatch(node -> pod.isOn(node.name()))) {
-                own.podCannotStart("no controller would recreate " + pod.key());
+                own.podCannotStart(
+                        "no controller would recreate " + pod.key(),
+                        ToDo.of("run it in a Deployment or a StatefulSet"));
             }
             if (pod.node().isPresent()) {
                 doubtStaying(pod, scope, own);

@@ -17,12 +17,12 @@ final class SpreadingField {
     private SpreadingField() {}
 
     /**
-     * Returns the change as a clause. Empty if the pods have such a rule, or cannot be apart.
+     * Returns a clause for each workload, unless its pods have such a rule, or cannot be apart.
      *
      * @param view has the members on their planned nodes
      * @param members all members of one policy
      */
-    static Optional<String> of(ClusterView view, List<PodState> members) {
+    static List<String> of(ClusterView view, List<PodState> members) {
         return members.stream()
                 .map(PodState::owner)
                 .distinct()
@@ -31,7 +31,8 @@ final class SpreadingField {
                                 view,
                                 members.stream().filter(pod -> pod.owner().equals(owner)).toList())
                                 .stream())
-                .findFirst();
+                .distinct()
+                .toList();
     }
 
     private static Optional<String> ofOneOwner(ClusterView view, List<PodState> pods) {
@@ -48,21 +49,21 @@ final class SpreadingField {
         if (values < 2 || hasRule) {
             return Optional.empty();
         }
-        String owner =
-                pod.namespace() + "/" + pod.owner().map(PodState.Owner::name).orElse(pod.name());
-        if (values < pods.size()) {
-            // An anti-affinity would leave the further pods Pending.
+        ManifestOwner owner = ManifestOwner.of(pod);
+        // An anti-affinity would leave further pods Pending, and Zalando's resource has none.
+        if (values < pods.size() || owner.kind().equals("postgresql")) {
             return Optional.of(
                     "add %s.topologySpreadConstraints for the pods of %s, with topologyKey: %s, maxSkew: 1 and DoNotSchedule"
-                            .formatted(podSpec(pod), owner, key));
+                            .formatted(owner.podSpec(), owner.object(), key));
         }
         return Optional.of(
-                isOfCloudNativePg(pod)
-                        ? "set spec.affinity.podAntiAffinityType: required%s in Cluster %s"
+                owner.kind().equals("Cluster")
+                        ? "set spec.affinity.podAntiAffinityType: required%s in %s"
                                 .formatted(
-                                        key.equals(ZONE) ? " and topologyKey: " + ZONE : "", owner)
+                                        key.equals(ZONE) ? " and topologyKey: " + ZONE : "",
+                                        owner.object())
                         : "add a required %s.affinity.podAntiAffinity among the pods of %s, with topologyKey: %s"
-                                .formatted(podSpec(pod), owner, key));
+                                .formatted(owner.podSpec(), owner.object(), key));
     }
 
     private static long values(ClusterView view, List<PodState> pods, String label) {
@@ -71,22 +72,5 @@ final class SpreadingField {
                 .flatMap(node -> Stream.ofNullable(node.labels().get(label)))
                 .distinct()
                 .count();
-    }
-
-    private static boolean isOfCloudNativePg(PodState pod) {
-        return pod.labels().containsKey("cnpg.io/cluster");
-    }
-
-    /** Returns where the object that makes a pod has the pod's rules. */
-    private static String podSpec(PodState pod) {
-        if (isOfCloudNativePg(pod)) {
-            return "spec";
-        }
-        if (pod.labels().containsKey("strimzi.io/cluster")) {
-            return "template.pod";
-        }
-        return pod.labels().containsKey("elasticsearch.k8s.elastic.co/cluster-name")
-                ? "nodeSets[].podTemplate.spec"
-                : "spec.template.spec";
     }
 }

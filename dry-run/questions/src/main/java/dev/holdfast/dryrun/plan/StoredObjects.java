@@ -58,7 +58,9 @@ record StoredObjects(ClusterView before, ClusterView after, PlanObjections objec
                                 .refusal(after, claims)
                                 .ifPresent(why ->
                                         objections.podCannotStart(
-                                                "the API server would refuse " + why)));
+                                                "the API server would refuse " + why,
+                                                ToDo.of(
+                                                        "request less storage, or raise the limit of the namespace"))));
     }
 
     private void refuse(String object, String because, String toDo) {

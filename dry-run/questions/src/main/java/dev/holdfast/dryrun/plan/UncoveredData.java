@@ -23,6 +23,9 @@ import java.util.Set;
  * That does not decide the verdict or the exit code, so the words of a yes must say it.
  */
 final class UncoveredData {
+    static final String SECOND_ZONE =
+            "add nodes in a second zone. All are in one, so no field of the manifest helps";
+
     /**
      * @param pinned whether the pods' node selector and affinity allow only one node
      * @param onlyZone whether the goal is to survive a zone, and all nodes are in one
@@ -146,8 +149,7 @@ final class UncoveredData {
                 .min(Comparator.comparing(Judged::onlyZone))
                 .map(goal ->
                         goal.onlyZone
-                                ? ToDo.of(
-                                        "add nodes in a second zone. All are in one, so no field of the manifest helps")
+                                ? ToDo.of(SECOND_ZONE)
                                 : ToDo.of(
                                         (goal.pinned
                                                         ? "let nodeSelector and affinity allow more than one node, and "

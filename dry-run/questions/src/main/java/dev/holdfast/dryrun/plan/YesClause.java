@@ -52,8 +52,8 @@ record YesClause(
                                             failures(uncovered)));
         }
         if (!outages.isEmpty()) {
-            return "%s keeps what its policy asks for without %s, but %s"
-                    .formatted(who, named(lose), String.join("; ", outages));
+            return "the loss of %s is tolerated, but %s"
+                    .formatted(named(lose), String.join("; ", outages));
         }
         if (!lose.isEmpty()) {
             return who + " works without " + named(lose);

@@ -52,7 +52,7 @@ public record GoalAnswer(String failure, Result result, String because, boolean 
                             ? "no member has a pod yet"
                             : "no pod matches; check the selector and the namespace of the policy";
         } else if (single && goal.result() == Result.HOLD) {
-            because = "it is down until it starts elsewhere";
+            because = "after downtime, until its pod has started on another node";
         } else if (single
                 && goal.reported().isEmpty()
                 && goal.outage().isEmpty()

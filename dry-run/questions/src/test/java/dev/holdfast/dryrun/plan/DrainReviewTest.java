@@ -92,7 +92,7 @@ final class DrainReviewTest extends Planned {
         Status drained = ofAll(List.of("a1", "a2", "a3"), List.of());
 
         assertThat(lost.verdict()).isEqualTo(Verdict.YES);
-        assertThat(lost.notes()).singleElement().asString().contains("a drain needs that");
+        assertThat(lost.notes()).singleElement().asString().contains("a second failure afterwards");
         assertThat(drained.verdict()).isEqualTo(Verdict.NO);
         assertThat(drained.notes().getLast()).contains("plan --lose", "belongs to no zone");
     }

@@ -128,7 +128,7 @@ final class LostZoneReviewTest extends Planned {
         Spec lost = spec(Optional.empty(), List.of(), List.of("node=a1"));
 
         assertThat(answer(lost).summary())
-                .startsWith("Yes: db/db keeps what its policy asks for without node a1, but")
+                .startsWith("Yes: the loss of node a1 is tolerated, but")
                 .endsWith("until its members have restarted elsewhere.");
 
         cluster.change("db-0", pod -> pod.needs = requesting(Map.of("cpu", 5000L)));

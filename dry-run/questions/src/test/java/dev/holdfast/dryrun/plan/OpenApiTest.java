@@ -188,6 +188,12 @@ final class OpenApiTest {
                                         "createPlacementReview",
                                         "summary",
                                         "Where would members run, and what would their data survive?",
+                                        "parameters",
+                                        List.of(
+                                                parameter(
+                                                        "namespace",
+                                                        "The namespace of the posted objects that name none.",
+                                                        map("type", "string"))),
                                         "requestBody",
                                         question,
                                         "responses",

@@ -59,7 +59,12 @@ public final class DryRunEndpoint implements PlacementReviews.RunningCluster {
             StricterOptions demands = StricterOptions.of(request);
             Reply reply =
                     reviews.answer(
-                            request.body(), fields, demands.required(), callerOf(request), this);
+                            request.body(),
+                            request.parameter("namespace"),
+                            fields,
+                            demands.required(),
+                            callerOf(request),
+                            this);
             Map<String, String> headers = new HashMap<>(reply.headers());
             headers.putAll(demands.header());
             reply = reply.with(headers);

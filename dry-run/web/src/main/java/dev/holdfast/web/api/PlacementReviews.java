@@ -84,6 +84,7 @@ public final class PlacementReviews {
      * when the body is no review, 422 when it cannot be answered.
      *
      * @param body a PlacementReview or a manifest, as JSON or YAML
+     * @param namespace of the objects that name none; empty for the one that the others name
      * @param caller is asked before the running cluster is read, and for each namespace that the
      *     answer tells about
      * @param live gives the running cluster. It is read only when the question brings no state
@@ -91,12 +92,13 @@ public final class PlacementReviews {
      */
     public Reply answer(
             byte[] body,
+            String namespace,
             AnswerFields fields,
             Evidence required,
             Caller caller,
             RunningCluster live) {
         try {
-            Reviewed reviewed = review(body, required, caller, live);
+            Reviewed reviewed = review(body, namespace, required, caller, live);
             return Reply.json(
                             OutputFormat.json
                                     .write(fields.write(reviewed.status()))
@@ -163,14 +165,18 @@ public final class PlacementReviews {
         return review(documents, problems, warnings, form, Evidence.NONE, caller, live);
     }
 
-    private Reviewed review(byte[] body, Evidence required, Caller caller, RunningCluster live) {
+    private Reviewed review(
+            byte[] body, String namespace, Evidence required, Caller caller, RunningCluster live) {
         List<Problem> problems = new ArrayList<>();
+        if (!namespace.matches("([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)?")) {
+            problems.add(new Problem("namespace", "is no valid name of a namespace"));
+        }
         List<String> warnings = new ArrayList<>();
         return review(
                 posted(body, problems, warnings),
                 problems,
                 warnings,
-                new Form("", "", Map.of()),
+                new Form("", namespace, Map.of()),
                 required,
                 caller,
                 live);
@@ -217,7 +223,9 @@ public final class PlacementReviews {
         memory.check();
         Situation situation =
                 spec.state().map(state -> inline(state, problems)).orElseGet(live::read);
-        Manifests applied = applied(spec, namespace, situation, problems);
+        Optional<String> usual =
+                namespace.or(() -> Optional.of(form.namespace).filter(name -> !name.isEmpty()));
+        Manifests applied = applied(spec, usual, situation, problems);
         if (!problems.isEmpty()) {
             throw new RefusedReview(FailureStatus.INVALID, problems);
         }
@@ -237,7 +245,7 @@ public final class PlacementReviews {
                         situation.with(List.of(new Change.ListedPut(live.admission(concerned))));
                 // A namespace's node selector tells whether the running pods have the manifest's
                 // template.
-                applied = applied(spec, namespace, situation, problems);
+                applied = applied(spec, usual, situation, problems);
             }
         }
         return switch (PlacementReview.answer(
@@ -298,6 +306,11 @@ public final class PlacementReviews {
             byte[] body, List<Problem> problems, List<String> warnings) {
         List<Map<String, Object>> documents =
                 reader.documents(body, "the body", problems, warnings);
+        if (body.length == 0) {
+            problems.clear();
+            problems.add(
+                    new Problem("", "the body is empty; send a manifest or a PlacementReview"));
+        }
         // Without line breaks, a comment at the top swallows the whole file.
         if ((!problems.isEmpty() || documents.isEmpty())
                 && body.length > 0

@@ -155,7 +155,15 @@ record DatabaseView(OverviewCache.Known known, Database database, Optional<Simul
                                 database.members().stream()
                                         .map(member ->
                                                 MapPod.of(view(), key(member))
-                                                        .atRiskIf(database.isAtRisk())),
+                                                        .atRiskIf(database.isAtRisk())
+                                                        .lostIf(
+                                                                lost.filter(loss ->
+                                                                                loss.takes(
+                                                                                        member
+                                                                                                .node(),
+                                                                                        member
+                                                                                                .zone()))
+                                                                        .isPresent())),
                                 PlacementMap.LARGE)
                         .without(
                                 node ->

@@ -121,6 +121,11 @@ record MapPod(
                 nearest);
     }
 
+    /** Returns this pod as it is after a simulated loss of its node. */
+    MapPod lostIf(boolean lost) {
+        return lost ? new MapPod(key, node, copies, State.pending, "lost", Optional.empty()) : this;
+    }
+
     /** Returns this pod as a member of a database that is down, or does not survive a failure. */
     MapPod atRiskIf(boolean atRisk) {
         if (!atRisk || state == State.pending || state == State.risk) {

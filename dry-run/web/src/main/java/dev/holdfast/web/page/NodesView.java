@@ -23,13 +23,18 @@ record NodesView(Overview overview, Map<String, DrainCheck> drains, Html waves, 
     String answer() {
         int all = overview.nodes().size();
         long unknown = count(drain -> drain.verdict() == Result.UNKNOWN);
-        long safe = count(drain -> drain.answer().allowed() && drain.answer().outages().isEmpty());
-        long pausing = count(drain -> drain.answer().allowed()) - safe;
+        long safe = count(drain -> drain.answer().allowed());
+        long pausing =
+                count(drain -> drain.answer().allowed() && !drain.answer().outages().isEmpty());
         String known =
-                "%d of %d nodes are safe to drain, each on its own.".formatted(safe, all)
+                "%d of %d nodes %s, each on its own."
+                                .formatted(
+                                        safe,
+                                        all,
+                                        pausing == 0 ? "are safe to drain" : "may be drained")
                         + (pausing == 0
                                 ? ""
-                                : " %d more may be drained, but a workload pauses."
+                                : " On %d of them, the drain causes downtime of a workload."
                                         .formatted(pausing));
         if (unknown == 0) {
             return known;
@@ -67,7 +72,7 @@ record NodesView(Overview overview, Map<String, DrainCheck> drains, Html waves, 
                 <div class="scroll" tabindex="0" role="region" aria-label="Nodes">
                 <table class="nodes">
                 <thead><tr><th scope="col">Node</th><th scope="col">Zone</th>\
-                <th scope="col">Safe to drain?</th><th scope="col">If it fails</th></tr></thead>
+                <th scope="col">May be drained?</th><th scope="col">If it fails</th></tr></thead>
                 <tbody>
                 {}</tbody>
                 </table>

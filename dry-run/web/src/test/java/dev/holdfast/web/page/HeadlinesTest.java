@@ -159,6 +159,9 @@ final class HeadlinesTest {
                         List.of());
 
         assertThat(new NodesView(one, Map.of("a1", drain), Html.NONE, true).content().markup())
-                .contains("0 of 1 nodes are safe to drain", "But db/own is down for a while.");
+                .contains(
+                        "1 of 1 nodes may be drained",
+                        "On 1 of them, the drain causes downtime",
+                        "But db/own is down for a while.");
     }
 }

@@ -14,6 +14,7 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.Topology;
+import dev.holdfast.whatif.MisplacedDisk;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -215,6 +216,16 @@ final class DownMembers {
                             .or(() -> MoveRemedies.newClaimsFor(context.view(), pods))
                             .or(() -> onlyClaims(pods))
                             .or(() -> faultedVolumes(pods))
+                            .or(() ->
+                                    pods.stream()
+                                            .flatMap(pod ->
+                                                    MisplacedDisk.besideWhom(context.view(), pod)
+                                                            .map(other ->
+                                                                    MisplacedDisk.advice(
+                                                                            pod, other))
+                                                            .stream())
+                                            .findFirst()
+                                            .map(Remedy.InWords::new))
                             .orElse(
                                     new Remedy.WaitForMembers(
                                             names,

@@ -45,6 +45,61 @@ final class FollowedSize {
     }
 
     /**
+     * Returns the view with the old factors in the policies that a user has lowered ahead of this
+     * scale-down. Such a role says {@code by: All}, has one StatefulSet, and its factor counts the
+     * members that stay. Elsewhere, more members than the factor may be several groups.
+     */
+    static ClusterView beforeLowering(ClusterView view, List<PodState> leaving) {
+        ClusterView before = view;
+        for (PolicyMembers members :
+                leaving.isEmpty()
+                        ? List.<PolicyMembers>of()
+                        : view.policiesOf(leaving.getFirst())) {
+            List<Role> roles = new ArrayList<>(members.policy().spec().roles());
+            for (int i = 0; i < roles.size(); i++) {
+                Replication replication = roles.get(i).replication();
+                List<PodState> all = members.roles().get(i).all().values();
+                int index = i;
+                int gone =
+                        votes(
+                                replication,
+                                leaving.stream()
+                                        .filter(pod -> members.rolesOf(pod).contains(index))
+                                        .toList());
+                if (replication.by().equals(Optional.of(Replication.By.All))
+                        && replication.erasure().isEmpty()
+                        && all.stream().map(PodState::owner).distinct().count() == 1
+                        && votes(replication, all) - gone + replication.external()
+                                == replication.factor()) {
+                    roles.set(i, roles.get(i).withFactor(replication.factor() + gone));
+                }
+            }
+            if (!roles.equals(members.policy().spec().roles())) {
+                before = before.apply(new Change.PolicyPut(members.policy().withRoles(roles)));
+            }
+        }
+        return before;
+    }
+
+    /**
+     * Returns a user's policy as it must be before these members leave, if each member has all
+     * data. Without {@code by: All}, a lower factor would mean that only some members have it.
+     */
+    static DataPlacementPolicy lowered(PolicyMembers members, List<PodState> leaving) {
+        List<Role> roles = new ArrayList<>(members.policy().spec().roles());
+        for (int i = 0; i < roles.size(); i++) {
+            Replication replication = roles.get(i).replication();
+            int factor = smaller(members, i, leaving).replication().factor();
+            if (factor < replication.factor()
+                    && replication.rack().isEmpty()
+                    && replication.by().orElse(Replication.By.All) == Replication.By.All) {
+                roles.set(i, roles.get(i).withReplication(replication.amongAll(factor)));
+            }
+        }
+        return members.policy().withRoles(roles);
+    }
+
+    /**
      * Returns a role with its factor after the scale-down. The factor stays for erasure codes, for
      * roles with several shards, and for {@code by: Any}, where it does not depend on the number of
      * pods.

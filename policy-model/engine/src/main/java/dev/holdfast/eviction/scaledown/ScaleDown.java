@@ -164,7 +164,8 @@ public final class ScaleDown {
             int replicas,
             List<PodState> leaving,
             Instant now) {
-        EvictionAnswer atOnce = Eviction.forGood(view, leaving, now);
+        EvictionAnswer atOnce =
+                Eviction.forGood(FollowedSize.beforeLowering(view, leaving), leaving, now);
         if (!atOnce.allowed()) {
             return atOnce;
         }

@@ -1,6 +1,7 @@
 package dev.holdfast.eviction.scaledown;
 
 import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.reason.PolicyRemedy;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
@@ -8,8 +9,10 @@ import dev.holdfast.reason.Remedy;
 import dev.holdfast.status.Remark;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.status.Wording;
+import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.ReportState;
 import dev.holdfast.view.StatefulSetState;
 import java.time.Instant;
@@ -28,7 +31,7 @@ final class ScaleDownAdvice {
 
     static final Remedy KEEP_REPLICAS =
             new PolicyRemedy.Edit(
-                    "keep the replicas; for a smaller database, first lower the policy's replication.factor, its goals, and its quorum if that is a number");
+                    "keep the replicas; for a smaller database, first lower the policy's goals, its replication.factor, and its quorum if that is a number");
 
     private ScaleDownAdvice() {}
 
@@ -63,7 +66,8 @@ final class ScaleDownAdvice {
             EvictionAnswer answer,
             Instant now) {
         Remedy instead =
-                oneReplicaInstead(view, statefulSet, own, now)
+                lowerFactorFirst(view, statefulSet, own, now)
+                        .or(() -> oneReplicaInstead(view, statefulSet, own, now))
                         .or(() -> scaleOtherInstead(view, statefulSet, now))
                         .or(() -> leaveReportedGroups(view, own))
                         .orElse(KEEP_REPLICAS);
@@ -75,6 +79,36 @@ final class ScaleDownAdvice {
                             : Reason.of(reason.code(), reason.message(), List.of(instead)));
         }
         return reasons;
+    }
+
+    /**
+     * Advises the edit of a user's policy after which this scale-down is allowed, if there is one.
+     */
+    private static Optional<Remedy> lowerFactorFirst(
+            ClusterView view, StatefulSetState statefulSet, List<PodState> own, Instant now) {
+        for (PolicyMembers members : view.policiesOf(own.getFirst())) {
+            DataPlacementPolicy lowered = FollowedSize.lowered(members, own);
+            List<String> edits =
+                    lowered.spec().roles().stream()
+                            .filter(role -> !members.policy().spec().roles().contains(role))
+                            .map(role ->
+                                    "replication.by: All and replication.factor: %d in role %s"
+                                            .formatted(role.replication().factor(), role.name()))
+                            .toList();
+            if (!edits.isEmpty()
+                    && !members.policy().generated()
+                    && ScaleDown.allows(
+                            view.apply(new Change.PolicyPut(lowered)),
+                            statefulSet,
+                            statefulSet.replicas(),
+                            now)) {
+                return Optional.of(
+                        new PolicyRemedy.Edit(
+                                "if each member has all data, first set %s of policy %s, and then scale down. In git, that takes two commits"
+                                        .formatted(String.join(", and ", edits), lowered.key())));
+            }
+        }
+        return Optional.empty();
     }
 
     /** No change of the policy helps while a report has a member that is to go in a group. */

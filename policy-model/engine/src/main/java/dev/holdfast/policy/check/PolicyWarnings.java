@@ -67,7 +67,7 @@ final class PolicyWarnings {
         int write = role.quorum().writeOf(units);
         boolean byQuorum =
                 role.quorum().write().equals(Optional.of(Amount.Word.Majority))
-                        || (read > 1 && write > 1);
+                        || (read > 1 && write > 1 && !isInSyncMinimum(role));
         if (byQuorum && read + write <= units) {
             found.add(
                     PolicyCode.STALE_READS,
@@ -75,6 +75,14 @@ final class PolicyWarnings {
                     "read %d + write %d is not more than %d units, so reads may be stale; raise one of them; for a primary, set read: One and write as a number"
                             .formatted(read, write, units));
         }
+    }
+
+    /**
+     * One number for both stands for Kafka's {@code min.insync.replicas}: the leader serves reads.
+     */
+    private static boolean isInSyncMinimum(Role role) {
+        return role.quorum().read().equals(role.quorum().write())
+                && role.quorum().read().filter(Amount.Units.class::isInstance).isPresent();
     }
 
     /** Said where the lack of a rack keeps every placement of the members from holding a goal. */
