@@ -112,6 +112,11 @@ final class Competition {
         return !awaitedPods.isEmpty();
     }
 
+    /** Whether room is so scarce that a list from the API server's cache must not decide. */
+    boolean isTight() {
+        return isUndecided() || awaitsQuiet;
+    }
+
     /** Whether the binding must wait, and then be judged by a new snapshot. */
     boolean needsAnotherSnapshot() {
         Instant then = snapshot.takenAt();

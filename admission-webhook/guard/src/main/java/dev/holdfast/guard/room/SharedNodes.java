@@ -50,6 +50,7 @@ public final class SharedNodes {
     private final Pods current;
     private final InstantSource time;
     private final Consumer<Duration> sleep;
+    private final SharedSnapshots firstSnapshots;
 
     /** By the uid of a refused pod, a hash of the pods that had taken its room. */
     private final SequencedMap<String, Integer> refusals = new LinkedHashMap<>();
@@ -93,6 +94,7 @@ public final class SharedNodes {
         this.current = current;
         this.time = time;
         this.sleep = sleep;
+        this.firstSnapshots = new SharedSnapshots(node -> listed(node, true), time, sleep);
     }
 
     /** Whether {@link #refusal} may have anything to say. This reads nothing. */
@@ -109,8 +111,8 @@ public final class SharedNodes {
             }
             assumed.forgetBinding(pod.get().pod());
             return binding.ours
-                    ? decideOurs(pod.get(), awaitTurn(pod.get(), binding.node))
-                    : admit(pod.get(), snapshot(binding.node, false));
+                    ? decideInTurn(pod.get(), binding.node)
+                    : admit(pod.get(), withAssumedPods(listed(binding.node, false)));
         } catch (IOException _) {
             return Optional.empty();
         }
@@ -126,20 +128,30 @@ public final class SharedNodes {
                 : current.named(namespace, name);
     }
 
-    /** A node with plenty of room costs one list from the API server's cache, and no wait. */
-    private Competition awaitTurn(Occupant pod, NodeState node) throws IOException {
+    /** A node with plenty of room costs a share of one list from the API server's cache. */
+    private Optional<ReasonCode> decideInTurn(Occupant pod, NodeState node) throws IOException {
         Instant start = time.instant();
-        Competition competition = new Competition(unbound, pod, snapshot(node, true), start);
-        while (competition.needsAnotherSnapshot()) {
+        NodeSnapshot first = firstSnapshots.of(node);
+        Competition competition;
+        // The bindings that share the snapshot must count one another.
+        synchronized (this) {
+            competition = new Competition(unbound, pod, withAssumedPods(first), start);
+            if (!competition.isTight()) {
+                return decideOurs(pod, competition);
+            }
+        }
+        do {
             do {
                 sleep.accept(POLL);
             } while (competition.mustWait(time.instant()));
-            competition = new Competition(unbound, pod, snapshot(node, false), start);
-        }
-        return competition;
+            competition =
+                    new Competition(unbound, pod, withAssumedPods(listed(node, false)), start);
+        } while (competition.needsAnotherSnapshot());
+        return decideOurs(pod, competition);
     }
 
-    private NodeSnapshot snapshot(NodeState node, boolean cached) throws IOException {
+    /** Returns a snapshot without the pods whose bindings this instance has just allowed. */
+    private NodeSnapshot listed(NodeState node, boolean cached) throws IOException {
         return new NodeSnapshot(
                 node,
                 time.instant(),
@@ -148,7 +160,16 @@ public final class SharedNodes {
                                 reservationsOn(node, true).stream(),
                                 reservationsOn(node, false).stream())
                         .toList(),
-                withAssumedPods(node, current.on(node.name(), cached)));
+                current.on(node.name(), cached));
+    }
+
+    private NodeSnapshot withAssumedPods(NodeSnapshot listed) {
+        return new NodeSnapshot(
+                listed.node(),
+                listed.takenAt(),
+                listed.pending(),
+                listed.reservations(),
+                withAssumedPods(listed.node(), listed.pods()));
     }
 
     /** Decides one binding at a time, because pods that each fit alone may not fit together. */

@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,6 +31,7 @@ class Burst {
     private static final int ROUNDS = Integer.getInteger("holdfast.benchmark.rounds", 3);
     private static final String ARMS = System.getProperty("holdfast.benchmark.arms", "");
     private static final int NODES_IN_A_ZONE = 10;
+    private static final int RESIDENTS = 50;
     private static final Duration LIMIT = Duration.ofMinutes(15);
 
     /** The JVM sizes its heap by the container's limit, which a process here does not have. */
@@ -44,6 +47,30 @@ class Burst {
         List.of("a", "b", "c").forEach(zone -> cluster.addNodes(nodes.inZone(zone)));
         cluster.kubectl("apply", "-k", "../../manifests/install").orThrow();
         this.holdfast = cluster.runDeployment("holdfast", "holdfast", IMAGE);
+        addResidents();
+    }
+
+    /** A list of a node's pods costs as much as on a real node only if such pods run there. */
+    private void addResidents() {
+        String namespace = cluster.namespace();
+        List<String> nodes =
+                cluster.client().nodes().list().getItems().stream()
+                        .map(node -> node.getMetadata().getName())
+                        .toList();
+        String variables =
+                IntStream.range(0, 40)
+                        .mapToObj(i -> "{name: SETTING_%d, value: %s}".formatted(i, "v".repeat(50)))
+                        .collect(Collectors.joining(", "));
+        nodes.parallelStream()
+                .forEach(node ->
+                        IntStream.range(0, RESIDENTS)
+                                .forEach(i ->
+                                        cluster.client()
+                                                .resource(
+                                                        "apiVersion: v1\nkind: Pod\nmetadata: {name: %1$s-%2$d}\nspec: {nodeName: %1$s, containers: [{name: app, image: app, env: [%3$s]}]}"
+                                                                .formatted(node, i, variables))
+                                                .inNamespace(namespace)
+                                                .create()));
     }
 
     @Test

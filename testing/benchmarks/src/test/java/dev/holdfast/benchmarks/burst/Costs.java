@@ -13,9 +13,15 @@ import java.util.stream.Collectors;
  * What a control plane has done so far.
  *
  * @param requests of the API server, by verb, resource and status code
+ * @param kibibytes of the API server's responses, by verb and resource. Watches are not counted
  * @param millis of processor time, by program; Holdfast and the echo are {@code java}
  */
-record Costs(Map<String, Double> requests, Map<String, Double> millis) {
+record Costs(
+        Map<String, Double> requests, Map<String, Double> kibibytes, Map<String, Double> millis) {
+    private static final Pattern RESPONSES =
+            Pattern.compile(
+                    "apiserver_response_sizes_sum\\{.*,resource=\"(\\w+)\".*verb=\"(GET|LIST)\".*} (\\S+)");
+
     private static final Pattern REQUESTS =
             Pattern.compile(
                     "apiserver_request_total\\{code=\"(\\d+)\".*,resource=\"(\\w+)\".*subresource=\"(\\w*)\",verb=\"(\\w+)\".*} (\\S+)");
@@ -25,10 +31,17 @@ record Costs(Map<String, Double> requests, Map<String, Double> millis) {
 
     static Costs of(Cluster cluster) {
         Map<String, Double> requests = new TreeMap<>();
-        cluster.kubectl("get", "--raw=/metrics")
-                .orThrow()
-                .output()
-                .lines()
+        String metrics = cluster.kubectl("get", "--raw=/metrics").orThrow().output();
+        Map<String, Double> kibibytes = new TreeMap<>();
+        metrics.lines()
+                .map(RESPONSES::matcher)
+                .filter(Matcher::matches)
+                .forEach(line ->
+                        kibibytes.merge(
+                                line.group(2) + " " + line.group(1),
+                                Double.parseDouble(line.group(3)) / 1024,
+                                Double::sum));
+        metrics.lines()
                 .map(REQUESTS::matcher)
                 .filter(Matcher::matches)
                 .forEach(line ->
@@ -55,14 +68,15 @@ record Costs(Map<String, Double> requests, Map<String, Double> millis) {
                                                         .map(time -> (double) time.toMillis())
                                                         .orElse(0.0),
                                                 Double::sum)));
-        return new Costs(requests, millis);
+        return new Costs(requests, kibibytes, millis);
     }
 
-    /** Two lines with what each member has cost since an earlier time. */
+    /** Three lines with what each member has cost since an earlier time. */
     String eachSince(Costs before, int members) {
-        return "  requests for each: %s%n  processor ms for each: %s"
+        return "  requests for each: %s%n  response KiB for each: %s%n  processor ms for each: %s"
                 .formatted(
                         each(before.requests, requests, members),
+                        each(before.kibibytes, kibibytes, members),
                         each(before.millis, millis, members));
     }
 
