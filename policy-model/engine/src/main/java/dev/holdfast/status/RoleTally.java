@@ -98,7 +98,7 @@ final class RoleTally {
         int factor = context.role().replication().factor();
         return new RoleCondition(
                 RoleCondition.Type.GroupLargerThanFactor,
-                "%s %s members, but factor is %s. If any %s of them may hold a piece of data, set by: Any"
+                "%s %s members, but factor is %s. Finish the scale-down, or raise factor. Only if any %s of them may hold a piece of data, set by: Any"
                         .formatted(who, group.present(), factor, factor));
     }
 

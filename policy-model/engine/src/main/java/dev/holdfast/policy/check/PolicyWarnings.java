@@ -211,7 +211,7 @@ final class PolicyWarnings {
             found.add(
                     PolicyCode.SIZE_DIFFERS,
                     path + ".replication.factor",
-                    "factor is %d, but the owner's %d replicas give %d; if any %d of them may hold a piece of data, set by: Any"
+                    "factor is %d, but the owner's %d replicas give %d; make them equal, or, if any %d of them may hold a piece of data, set by: Any"
                             .formatted(
                                     replication.factor(), replicas, units, replication.factor()));
         }

@@ -190,7 +190,7 @@ class PolicyValidatorTest {
         assertThat(findings(role("replication: {by: All, factor: 3}"), five))
                 .containsExactly(
                         "HF7007 spec.roles[0].replication.factor: factor is 3, but the owner's 5"
-                                + " replicas give 5; if any 3 of them may hold a piece of data,"
+                                + " replicas give 5; make them equal, or, if any 3 of them may hold a piece of data,"
                                 + " set by: Any");
         assertThat(findings(role("replication: {factor: 3, by: Any, rack: {}}"), five)).isEmpty();
         ClusterFacts stopped = ownedBy(new ClusterFacts.Owner("StatefulSet", "db", 0));
