@@ -51,7 +51,7 @@ class ConditionsTest {
 
         assertThat(conditions(cluster))
                 .containsExactly(
-                        "GroupLargerThanFactor: there are 4 members, but factor is 3. If any 3 of"
+                        "GroupLargerThanFactor: there are 4 members, but factor is 3. Finish the scale-down, or raise factor. Only if any 3 of"
                                 + " them may hold a piece of data, set by: Any");
         assertThat(goal(cluster).result()).isEqualTo(Result.UNKNOWN);
     }
