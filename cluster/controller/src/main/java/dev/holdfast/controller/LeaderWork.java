@@ -142,7 +142,8 @@ public final class LeaderWork implements ViewListener, AutoCloseable {
     }
 
     private void runTask(LeaderTask task, LeaderTask.Changed change, boolean ofNodes) {
-        // That a needed database has changed is told a moment after the view that shows it.
+        // A change of a database that another depends on is announced after the view that has it,
+        // so the view may be the same while workloads have changed.
         if (change.now() != change.before() || !change.workloads().isEmpty()) {
             task.changed(change);
         }

@@ -148,7 +148,7 @@ public final class Questions {
                 namespace.isEmpty()
                         ? situation.unread()
                         : Unread.about(namespace + "/", situation.unread());
-        if (answer.roles().isEmpty() && answer.unknown().isEmpty()) {
+        if (answer.roles().isEmpty() && answer.undescribedWorkloads().isEmpty()) {
             requireComplete(unread);
             throw new Unanswerable(
                     Cause.NOT_FOUND,

@@ -164,10 +164,10 @@ final class ReportedAnswersTest {
     @Test
     void anUnknownWorkloadWithAReportIsKnown() throws Unanswerable {
         members(SmallCluster.DB, "a1", "b1", "c1");
-        assertThat(questions().survive("").unknown()).containsExactly("db/db");
+        assertThat(questions().survive("").undescribedWorkloads()).containsExactly("db/db");
         report(1, "current: true", "database: AcmeDB, groups: [" + ALL + "]");
 
-        assertThat(questions().survive("").unknown()).isEmpty();
+        assertThat(questions().survive("").undescribedWorkloads()).isEmpty();
         assertThat(survives()).isEqualTo(Result.HOLD);
         assertThat(text()).contains("AcmeDB, no policy.").doesNotContain("annotat", "failover");
     }

@@ -3,7 +3,8 @@ package dev.holdfast.view;
 import java.util.Optional;
 
 /**
- * What a taint means that a storage system sets on nodes. A person should not remove such a taint.
+ * A node taint that a storage system sets, and its effect on pods. A person should not remove such
+ * a taint.
  *
  * @param goesByItself whether the system removes it when its cause ends
  * @param toleratedWith a CSI driver: a webhook lets pods with its volumes tolerate the taint

@@ -10,7 +10,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -60,15 +59,16 @@ final class SharedSnapshots {
 
     /** Returns a snapshot that is started after this call. It blocks for that. */
     NodeSnapshot of(NodeState node) throws IOException {
-        CompletableFuture<NodeSnapshot> own = new CompletableFuture<>();
         CompletableFuture<NodeSnapshot> shared;
+        boolean isFirst;
         Duration wait;
         synchronized (this) {
             wait = arrive(node.name(), time.instant());
-            shared = Objects.requireNonNullElse(next.putIfAbsent(node.name(), own), own);
+            isFirst = !next.containsKey(node.name());
+            shared = next.computeIfAbsent(node.name(), _ -> new CompletableFuture<>());
         }
-        if (shared.equals(own)) {
-            take(node, wait, own);
+        if (isFirst) {
+            take(node, wait, shared);
         }
         try {
             return shared.join();
@@ -101,7 +101,7 @@ final class SharedSnapshots {
                 sleep.accept(wait);
             }
             synchronized (this) {
-                next.remove(node.name());
+                var _ = next.remove(node.name());
                 recent.putLast(node.name(), time.instant());
             }
             snapshot.complete(source.of(node));

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
         header = "Move a member to a better node, or pods to their copies",
         description =
                 "Gives a member a better place. Where its volumes cannot follow, it deletes them"
-                        + " after asking, and the other members fill the new ones. With --to-copies it restarts pods beside their volumes, and deletes none.",
+                        + " after asking, and the member resyncs from the others. With --to-copies it restarts pods beside their volumes, and deletes none.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  holdfast move db/pay-1 --dry-run",

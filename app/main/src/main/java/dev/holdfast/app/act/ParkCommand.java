@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "park",
         header = "Stop one member of a StatefulSet",
-        description = "Stops one member of a StatefulSet until you unpark it. Its claims stay.",
+        description = "Stops one member of a StatefulSet until you unpark it. Its PVCs stay.",
         footerHeading = "%nExamples:%n",
         footer = {"  holdfast park db/pay-1 --dry-run", "  holdfast park db/pay-1"},
         mixinStandardHelpOptions = true)

@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
         name = "advise",
         header = "What would make my databases safer?",
         description =
-                "Says what would make failing goals hold, and which members the data can do"
+                "Says which changes let a database tolerate its failures, and which members the data can do"
                         + " without.",
         footerHeading = "%nExamples:%n",
         footer = {"  holdfast advise -n db", "  holdfast advise cluster.yaml --policy policy.yaml"},

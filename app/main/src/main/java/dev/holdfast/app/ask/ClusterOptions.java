@@ -60,7 +60,8 @@ final class ClusterOptions {
     @Option(
             names = "--policy",
             paramLabel = "FILE",
-            description = "policies to judge by, instead of those in the cluster; may be repeated")
+            description =
+                    "policies to check against, instead of those in the cluster; may be repeated")
     private List<Path> policies = new ArrayList<>();
 
     @Option(
@@ -75,7 +76,7 @@ final class ClusterOptions {
             names = "--now",
             paramLabel = "TIME",
             description =
-                    "judge as of this time, for example 2026-01-31T12:00:00Z (default: the newest"
+                    "evaluate as of this time, for example 2026-01-31T12:00:00Z (default: the newest"
                             + " time in the state)")
     private Optional<Instant> now = Optional.empty();
 

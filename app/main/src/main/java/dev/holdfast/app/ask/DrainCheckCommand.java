@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
         header = "May this node be drained, or this pod evicted?",
         description =
                 "Says whether nodes may be drained together or a pod evicted now, and what stands in"
-                        + " the way. It also names PodDisruptionBudgets that hold the drain up."
+                        + " the way. It also names PodDisruptionBudgets that block the drain."
                         + " Without a node it prints a table of all.",
         footerHeading =
                 "%nEnds with 0 for yes, 1 for no and 2 for unknown; a table with its worst answer.%n%nExamples:%n",

@@ -37,7 +37,7 @@ public final class LintCommand implements Callable<Integer> {
             names = "--policy",
             paramLabel = "FILE|DIR",
             description =
-                    "policies or reports to judge; without this those in the state; may be repeated")
+                    "policies or reports to check; without this those in the state; may be repeated")
     private List<Path> policies = new ArrayList<>();
 
     @Option(

@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
         header = "Show the answers in a browser",
         description =
                 "Shows in your browser which databases survive what. Reads the cluster with your own"
-                        + " permissions, and only this machine can open the page.",
+                        + " permissions, and only this machine can open the web UI.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  holdfast page               # the cluster of your kubeconfig",

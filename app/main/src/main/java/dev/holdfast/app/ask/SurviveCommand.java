@@ -63,7 +63,7 @@ public final class SurviveCommand implements Callable<Integer> {
 
     @Option(
             names = "--advice",
-            description = "also say everything that would make a failing goal hold")
+            description = "also list all changes that let the database tolerate a failure")
     private boolean advice;
 
     @Option(names = "--exposure", description = "also say how close the data is to a loss now")

@@ -72,8 +72,9 @@ final class PlainText {
     /** Another code needs no address; any other page is named by its place in a clone. */
     private static String link(MatchResult link) {
         String target = link.group(2);
+        // The path of the concepts after each term would hide the text.
         return Matcher.quoteReplacement(
-                target.startsWith("../")
+                target.startsWith("../") && !target.startsWith("../concepts.md")
                         ? link.group(1) + " (" + Path.of("docs/codes", target).normalize() + ")"
                         : link.group(1));
     }

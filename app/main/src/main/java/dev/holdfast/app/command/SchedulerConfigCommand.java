@@ -135,7 +135,7 @@ public final class SchedulerConfigCommand implements Callable<Integer> {
     @Option(
             names = "--ignorable",
             description =
-                    "members are placed without Holdfast while it is away (with failurePolicy: Ignore)")
+                    "members are placed without Holdfast while it is down (with failurePolicy: Ignore)")
     private boolean ignorable;
 
     @Override

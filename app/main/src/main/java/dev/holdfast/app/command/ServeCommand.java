@@ -75,7 +75,7 @@ public final class ServeCommand implements Callable<Integer> {
     @Option(
             names = "--page-port",
             paramLabel = "PORT",
-            description = "port of the page (default 9445)")
+            description = "port of the web UI (default 9445)")
     private Optional<Integer> pagePort = Optional.empty();
 
     @Option(

@@ -50,7 +50,8 @@ public final class OwnCertificates {
     }
 
     /**
-     * With the authority in a Secret; the client stays the caller's.
+     * Creates certificates whose certificate authority is stored in a Secret. The caller keeps the
+     * client, and must close it.
      *
      * @param trusted the CA bundle that the webhook configurations were last seen to have; the
      *     stored one when there are none

@@ -33,28 +33,29 @@ import java.util.stream.Stream;
  * The answer of {@code holdfast survive}: which failures of nodes and zones each database survives.
  *
  * @param held the members that are stuck on nodes which do not answer
- * @param unknown the workloads with data that neither a policy nor a preset describes, as {@code
- *     namespace/name}
- * @param unjudged those of them that got no answer at all, because presets are switched off
- * @param unread why whole databases may be missing from the answer
+ * @param undescribedWorkloads the workloads with data that neither a policy nor a preset describes,
+ *     as {@code namespace/name}
+ * @param skippedWorkloads those of them that got no answer at all, because presets are switched off
+ * @param readFailures why whole databases may be missing from the answer
  * @param storage what the answers rest on as far as storage goes
  * @param summary one line for each database of the roles
- * @param unasked what the answer assumes because no reporter asks a database, and how to set one up
+ * @param reporterHint what the answer assumes because no reporter asks a database, and how to set
+ *     one up
  */
 public record Survive(
         List<OfRole> roles,
         HeldMembers held,
-        List<String> unknown,
-        List<String> unjudged,
+        List<String> undescribedWorkloads,
+        List<String> skippedWorkloads,
         Lint findings,
-        List<String> unread,
+        List<String> readFailures,
         List<StorageNote> storage,
         SurviveSummary summary,
-        Optional<String> unasked) {
+        Optional<String> reporterHint) {
 
     public Survive {
         roles = List.copyOf(roles);
-        unknown = List.copyOf(unknown);
+        undescribedWorkloads = List.copyOf(undescribedWorkloads);
     }
 
     /** The roles in the order of the {@link #summary}. */
@@ -71,7 +72,9 @@ public record Survive(
         return summary().databases().stream()
                 .map(SurviveSummary.Database::result)
                 .reduce(
-                        unread.isEmpty() && unjudged.isEmpty() ? Result.HOLD : Result.UNKNOWN,
+                        readFailures.isEmpty() && skippedWorkloads.isEmpty()
+                                ? Result.HOLD
+                                : Result.UNKNOWN,
                         Result::worse);
     }
 

@@ -42,13 +42,13 @@ public record SurviveJson(
         return new SurviveJson(
                 answer.roles().stream().map(Role::of).toList(),
                 answer.held().nodes().stream().map(HeldUp::of).toList(),
-                answer.unknown(),
+                answer.undescribedWorkloads(),
                 answer.findings().json(),
-                Optional.of(answer.unread()).filter(causes -> !causes.isEmpty()),
+                Optional.of(answer.readFailures()).filter(causes -> !causes.isEmpty()),
                 Optional.empty(),
                 Optional.of(answer.storage()).filter(notes -> !notes.isEmpty()),
                 Total.of(answer),
-                answer.unasked());
+                answer.reporterHint());
     }
 
     /** Returns this output with the namespaces that were read, if these are not all. */

@@ -35,7 +35,7 @@ public final class SurviveJunit {
     public static String of(Survive answer, NamespaceScope coverage, FailOn failOn) {
         SurviveJunit report = new SurviveJunit(failOn);
         Map<String, List<Test>> suites = new LinkedHashMap<>();
-        answer.unread()
+        answer.readFailures()
                 .forEach(cause ->
                         suites.computeIfAbsent("cluster", _ -> new ArrayList<>())
                                 .add(unknown("is read: " + cause, Unread.mayHide(cause))));
@@ -59,7 +59,9 @@ public final class SurviveJunit {
             List<String> more = new ArrayList<>(role.basis());
             more.addAll(role.notes());
             role.fix().ifPresent(more::add);
-            answer.unasked().filter(_ -> role.evidence() != Evidence.REPORTED).ifPresent(more::add);
+            answer.reporterHint()
+                    .filter(_ -> role.evidence() != Evidence.REPORTED)
+                    .ifPresent(more::add);
             for (int i = 0; i < role.answers().size(); i++) {
                 GoalAnswer goal = role.answers().get(i);
                 // CI systems track a test by its name, so the name is unique and does not depend on
@@ -75,7 +77,7 @@ public final class SurviveJunit {
                         .add(new Test(name, goal, counts, more));
             }
         }
-        answer.unjudged()
+        answer.skippedWorkloads()
                 .forEach(name ->
                         suites.computeIfAbsent(name, _ -> new ArrayList<>())
                                 .add(

@@ -86,7 +86,7 @@ public final class SurviveText {
 
     /** Adds what could not be read, and then the summary table with at most so many rows. */
     static void opening(Survive answer, int rows, Lines lines) {
-        answer.unread().forEach(cause -> lines.add("", Unread.mayHide(cause)));
+        answer.readFailures().forEach(cause -> lines.add("", Unread.mayHide(cause)));
         SurviveSummary summary = answer.summary();
         if (summary.databases().size() > 1) {
             withoutReports(answer, lines);
@@ -109,14 +109,14 @@ public final class SurviveText {
     /** Adds the remarks that concern all databases. */
     static void closing(Survive answer, Lines lines) {
         fencing(answer.held(), lines);
-        if (!answer.unjudged().isEmpty()) {
+        if (!answer.skippedWorkloads().isEmpty()) {
             lines.gap()
                     .add(
                             "",
                             "Not judged, since no policy covers them and presets are off, as with --policy: "
-                                    + String.join(", ", answer.unjudged()));
+                                    + String.join(", ", answer.skippedWorkloads()));
         }
-        answer.unasked().ifPresent(note -> lines.gap().add("", note));
+        answer.reporterHint().ifPresent(note -> lines.gap().add("", note));
     }
 
     /**

@@ -48,7 +48,7 @@ record DatabaseView(OverviewCache.Known known, Database database, Optional<Simul
                 lead(),
                 map(),
                 Html.all(survive.roles().stream().map(role -> role(role, survive.roles().size()))),
-                notes(survive.unasked().stream().toList()),
+                notes(survive.reporterHint().stream().toList()),
                 storage(survive.storage()),
                 fencing(survive.held()),
                 members(),

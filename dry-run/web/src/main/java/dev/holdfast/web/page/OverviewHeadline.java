@@ -70,7 +70,7 @@ record OverviewHeadline(
             found.add(
                     away == 0 && !places.isEmpty() && !places.contains(Locality.Place.unknown)
                             ? "Nothing needs attention: no pod is away from its data, and there is no database."
-                            : "There is no database to judge.");
+                            : "There is no database to check.");
         } else if (survives) {
             String judged = partly ? "judged " : "";
             found.add(

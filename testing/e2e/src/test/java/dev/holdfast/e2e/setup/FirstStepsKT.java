@@ -42,12 +42,16 @@ final class FirstStepsKT {
             assertThat(run.exitCode())
                     .as("%s%n%s%s", line, run.out(), run.err())
                     .isEqualTo(line.endsWith("# exit code 1") ? 1 : 0);
-            printed.put(line, run.out());
+            printed.put(line, run.out() + run.err());
         }
 
         assertThat(printed.get("holdfast locality -A")).containsPattern("wiki-0 .* remote");
         assertThat(printed.get("holdfast locality -n wiki")).containsPattern("wiki-0 .* beside");
         assertThat(printed.get("holdfast survive -n shop")).containsPattern("any 1 zone +yes");
+        assertThat(printed.values())
+                .anyMatch(text ->
+                        text.contains(
+                                "HF4001: shop/etcd-store (etcd) would lose Reads and Writes: 1 member short"));
         assertThat(cluster.in("shop").pods())
                 .extracting(pod -> pod.getSpec().getNodeName().substring(0, 1))
                 .containsExactlyInAnyOrder("a", "b", "c");

@@ -40,7 +40,10 @@ public final class Etcd implements Reporter {
             Pattern.compile("(?:memberID:(\\d+) +)?alarm:([A-Z]{1,20})");
     private static final String NO_LEADER = "etcdserver: no leader";
 
-    /** The member whose view counts: it has a leader, of the latest term, and at best is it. */
+    /**
+     * Ranks the members whose answer to believe: a voting member that knows a leader, then the
+     * latest Raft term, then the leader itself.
+     */
     private static final Comparator<Status> AUTHORITY =
             comparing((Status it) -> !it.learner())
                     .thenComparing(it -> !it.leader().equals(EtcdGateway.NONE))
