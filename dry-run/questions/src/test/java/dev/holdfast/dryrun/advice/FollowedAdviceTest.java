@@ -9,6 +9,8 @@ import dev.holdfast.dryrun.advice.AdviceStep.Action;
 import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.policy.Amount;
+import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.GeneratedRules;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.WellKnown;
@@ -41,6 +43,10 @@ import org.junit.jupiter.api.Test;
  */
 final class FollowedAdviceTest {
     private static final int CLUSTERS = Effort.of(40, 400);
+
+    /** Further clusters, whose policy is the one that a preset gives an asynchronous primary. */
+    private static final int PRIMARIES = CLUSTERS / 10;
+
     private static final String ZONE = "topology.kubernetes.io/zone";
     private static final List<String> NODES = List.of("a1", "a2", "a3", "b1", "b2", "c1");
 
@@ -49,12 +55,13 @@ final class FollowedAdviceTest {
     private int factor;
     private String more = "";
     private String quorum = "";
+    private boolean generated;
 
     @Test
     void whoFollowsTheAdviceGetsAYes() {
         Set<Action> followed = EnumSet.noneOf(Action.class);
         int deleted = 0;
-        for (int seed = 0; seed < CLUSTERS; seed++) {
+        for (int seed = 0; seed < CLUSTERS + PRIMARIES; seed++) {
             build(seed);
             for (GoalAdvice goal : Examples.advice(cluster).goals()) {
                 for (Suggestion suggestion : goal.suggestions()) {
@@ -86,7 +93,8 @@ final class FollowedAdviceTest {
         enforcement = random.nextInt(4) == 0 ? "Warn" : "Enforce";
         factor = 3;
         more = "";
-        quorum = "{}";
+        generated = seed >= CLUSTERS;
+        quorum = generated ? "{read: 3, write: 1}" : "{}";
         putPolicy();
         boolean pinned = random.nextInt(8) == 0;
         boolean apart = random.nextBoolean();
@@ -173,6 +181,20 @@ final class FollowedAdviceTest {
                  roles: [{replication: {factor: %d%s}, quorum: %s, survive: [{lose: {zone: 1}}, {lose: {node: 1}}]}]}
                 """
                         .formatted(enforcement, factor, more, quorum));
+        if (generated) {
+            cluster.put(
+                    new Change.PolicyPut(
+                            new DataPlacementPolicy(
+                                    "db",
+                                    "db",
+                                    0,
+                                    cluster.members("db").policy().spec(),
+                                    List.of(),
+                                    true,
+                                    Optional.empty(),
+                                    List.of(),
+                                    GeneratedRules.NONE)));
+        }
     }
 
     private StatefulSetState owner() {
@@ -244,6 +266,8 @@ final class FollowedAdviceTest {
             }
             case RaiseFactor -> factor = Integer.parseInt(step.to());
             case CorrectPolicy -> more = ", " + step.to().substring(1, step.to().length() - 1);
+            case AddSynchronous ->
+                    quorum = "{read: %d, write: 1}".formatted(factor - Integer.parseInt(step.to()));
             case LowerQuorum -> quorum = step.to();
         }
         putPolicy();
