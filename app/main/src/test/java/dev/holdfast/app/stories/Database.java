@@ -50,20 +50,26 @@ record Database(
                 entry.has("resource")
                         ? Map.of("db", YAML.convertValue(entry.get("resource"), Map.class))
                         : Map.of();
-        PresetResources resources =
-                (kind, _) ->
-                        Optional.of(
-                                preset.resource()
-                                                .filter(it -> it.kind().equals(kind.kind()))
-                                                .isPresent()
-                                        ? own
-                                        : Map.of());
         return new Database(
                 preset,
                 entry.path("image").asString("db"),
                 parts,
-                resources,
+                resources(preset, own),
                 Troubles.Kind.valueOf(entry.path("troubles").asString("NONE")));
+    }
+
+    /** Returns this database with another operator's resource. */
+    Database with(Map<?, ?> resource) {
+        return new Database(
+                preset, image, parts, resources(preset, Map.of("db", resource)), troubles);
+    }
+
+    private static PresetResources resources(Preset preset, Map<String, Map<?, ?>> own) {
+        return (kind, _) ->
+                Optional.of(
+                        preset.resource().filter(it -> it.kind().equals(kind.kind())).isPresent()
+                                ? own
+                                : Map.of());
     }
 
     private static Part part(String name, JsonNode entry, JsonNode set) {

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -147,16 +148,34 @@ final class OtherSizesTest {
     @ParameterizedTest
     @FieldSource("DATABASES")
     void adviceToGrowMakesItsGoalsHold(Database database) throws IOException, Unanswerable {
-        grow(started(database, NODES.subList(0, 6), 3));
-        grow(started(database, NODES, 2));
-        grow(started(database, NODES, 1));
+        grow(database, NODES.subList(0, 6), 3);
+        grow(database, NODES, 2);
+        grow(database, NODES, 1);
     }
 
-    private static void grow(World world) throws IOException, Unanswerable {
-        for (Survive.OfRole role : world.questions(world.view()).survive(NAMESPACE).roles()) {
+    /** Returns the database with the Patroni setting that the advice asks for, if any. */
+    private static Database configured(Database database, Suggestion advice) {
+        return advice.steps().stream()
+                .filter(step -> step.action() == AdviceStep.Action.AddSynchronous)
+                .map(step ->
+                        Map.of(
+                                "synchronous_mode",
+                                true,
+                                "synchronous_node_count",
+                                Integer.parseInt(step.to())))
+                .map(patroni -> database.with(Map.of("spec", Map.of("patroni", patroni))))
+                .findFirst()
+                .orElse(database);
+    }
+
+    private static void grow(Database database, List<String> nodes, int size)
+            throws IOException, Unanswerable {
+        World before = started(database, nodes, size);
+        for (Survive.OfRole role : before.questions(before.view()).survive(NAMESPACE).roles()) {
             Optional<Suggestion> fix =
                     role.advice().best().filter(best -> best.kind() == Suggestion.Kind.AddMembers);
             if (fix.isPresent()) {
+                World world = started(configured(database, fix.get()), nodes, size);
                 for (AdviceStep step : fix.get().steps()) {
                     if (step.action() == AdviceStep.Action.AddMember) {
                         String name = step.subject().substring(0, step.subject().lastIndexOf('-'));
@@ -174,7 +193,7 @@ final class OtherSizesTest {
                                 policy.roles().get(index).role().name().equals(role.report().name())
                                         && hasAllDataOnEach(policy.roles().get(index)))
                         .forEach(index -> {
-                            GROWN.add(world.setting.database());
+                            GROWN.add(database);
                             assertThat(Survival.goals(world.view(), policy, index))
                                     .filteredOn(goal -> fix.get().holds().contains(goal.index()))
                                     .as(
