@@ -1,5 +1,6 @@
 package dev.holdfast.whatif;
 
+import dev.holdfast.fit.MisplacedDisk;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Obstacle;
 import dev.holdfast.fit.Obstacle.Kind;

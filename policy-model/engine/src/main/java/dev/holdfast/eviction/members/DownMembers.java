@@ -2,6 +2,7 @@ package dev.holdfast.eviction.members;
 
 import dev.holdfast.eviction.UnknownRemedies;
 import dev.holdfast.eviction.volume.VolumeRepair;
+import dev.holdfast.fit.MisplacedDisk;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.StorageRemedy;
@@ -14,7 +15,6 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.Topology;
-import dev.holdfast.whatif.MisplacedDisk;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

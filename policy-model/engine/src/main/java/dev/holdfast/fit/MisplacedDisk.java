@@ -1,7 +1,5 @@
-package dev.holdfast.whatif;
+package dev.holdfast.fit;
 
-import dev.holdfast.fit.NodeFit;
-import dev.holdfast.fit.Obstacle;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.ClusterView;
