@@ -166,7 +166,7 @@ final class PlannedPlacement {
                 ? notStarted(
                         pod,
                         lost.map("no copy of the volume of PVC %s is left"::formatted),
-                        List.of())
+                        NodeRefusals.of(places(pod)))
                 : scheduled(pod);
     }
 
@@ -192,10 +192,14 @@ final class PlannedPlacement {
                 listed(refused));
     }
 
+    private PodPlaces places(PodState pod) {
+        plan.stepLimit().countNodeTests(view, pod, 2 * view.nodeCount());
+        return PodPlaces.of(view, room, pod, situation.now());
+    }
+
     /** Filters and scores the nodes for a pod, and binds it to the best one in the view. */
     private Member scheduled(PodState pod) {
-        plan.stepLimit().countNodeTests(view, pod, 2 * view.nodeCount());
-        PodPlaces places = PodPlaces.of(view, room, pod, situation.now());
+        PodPlaces places = places(pod);
         List<Refusal> refused = NodeRefusals.of(places);
         Optional<NodeState> likely = places.likely();
         if (likely.isEmpty()) {
