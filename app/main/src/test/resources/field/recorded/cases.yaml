@@ -53,7 +53,7 @@
 - name: cnpg-replica-down
   command: [survive, cnpg-replica-down.yaml]
   exit: [0]
-  contains: [1 not running (cluster-example-3), with no copy to spare]
+  contains: [1 not running (cluster-example-3), no further member may fail]
   why: One standby is fenced. Replication is asynchronous, so either of the other two goes on alone.
 - name: cnpg-replica-down-may-go
   command: [drain-check, p7/cluster-example-3, --state, cnpg-replica-down.yaml]

@@ -77,13 +77,15 @@ public enum ReasonCode {
     /** The node for a volume cannot be chosen now. */
     CHOICE_WAITS("HF3002", "the node for the volume cannot be chosen now"),
     /** Another scheduler has preempted pods there. */
-    ROOM_CLEARED("HF3003", "the node's room is reserved for a pod of another scheduler"),
+    ROOM_CLEARED("HF3003", "the node's free capacity is reserved for a pod of another scheduler"),
     /** Two schedulers have given away the same room. */
-    ROOM_TAKEN("HF3004", "another scheduler has just given the node's room away"),
+    ROOM_TAKEN("HF3004", "another scheduler has just taken the node's free capacity"),
     /** An eviction would lose reads or writes. */
     QUORUM_LOST("HF4001", "the data could not be read or written without the pod"),
     /** An eviction would break a goal, and the policy says {@code keep: Survive}. */
-    GOAL_LOST("HF4002", "a goal of the policy would not hold without the pod"),
+    GOAL_LOST(
+            "HF4002",
+            "without the pod, the database would not tolerate a failure that its policy names"),
     /** What an eviction does is unknown. */
     EVICTION_UNKNOWN("HF4003", "Holdfast cannot tell whether the eviction is safe"),
     /** No policy covers the pod. */
@@ -97,7 +99,7 @@ public enum ReasonCode {
     /** The annotation that is to park members cannot. */
     PARKING("HF4008", "the member cannot be parked"),
     /** The last copy of some data would be deleted, or a volume would stop. */
-    LAST_COPY("HF4009", "the last copy of some data would go"),
+    LAST_COPY("HF4009", "the last copy of some data would be deleted"),
     /** No node would take the pod that replaces an evicted one, not even after the drain. */
     STAYS_PENDING("HF4010", "the pod would stay Pending after the drain"),
     /** Holdfast would undo an eviction by the descheduler. */

@@ -86,9 +86,8 @@ public final class Wording {
 
     private static String spare(int margin) {
         return switch (margin) {
-            case 0 -> "with no copy to spare";
-            case 1 -> "with 1 more copy to spare";
-            default -> "with " + margin + " more copies to spare";
+            case 0 -> "no further member may fail";
+            default -> "with a margin of " + margin;
         };
     }
 

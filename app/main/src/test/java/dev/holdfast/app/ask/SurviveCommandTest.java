@@ -37,7 +37,7 @@ final class SurviveCommandTest {
                 .doesNotContain("To survive");
         assertThat(exposure)
                 .containsIgnoringWhitespaces(
-                        "Data now: 0 % unavailable, 50 % one loss from an outage, 50 % with copies to spare");
+                        "Data now: 0 % unavailable, 50 % one loss from an outage, 50 % with a margin");
         assertThat(advice).contains("To survive `lose 1 zone`");
     }
 

@@ -31,7 +31,7 @@ public final class AdviceText {
                         role.goals().stream().flatMap(goal -> goal.suggestions().stream()), lines);
             }
             for (Improvement one : advice.improvements().getOrDefault(role, List.of())) {
-                lines.add("  ", "For more copies to spare: " + one.move().text());
+                lines.add("  ", "For a larger margin: " + one.move().text());
                 how(List.of(one.move()), "    ", lines);
             }
             List<String> redundant = role.redundant().stream().map(MemberRemoval::member).toList();

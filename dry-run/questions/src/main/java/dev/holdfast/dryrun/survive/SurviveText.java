@@ -262,7 +262,7 @@ public final class SurviveText {
     private static void exposure(Exposure exposure, Lines lines) {
         lines.add(
                 "  ",
-                "Data now: %s unavailable, %s one loss from an outage, %s with copies to spare, %s unknown"
+                "Data now: %s unavailable, %s one loss from an outage, %s with a margin, %s unknown"
                         .formatted(
                                 percent(exposure.below()),
                                 percent(exposure.atLimit()),

@@ -56,7 +56,7 @@ final class SurviveTest {
                           IF THIS FAILS   STILL WORKS?   DETAILS
                           any 1 zone      NO             without zone a, the data cannot be read or
                                                          written
-                          any 1 node      yes            with no copy to spare
+                          any 1 node      yes            no further member may fail
 
                           To fix it: move db-0 from a1 to c1 (zone c)
                             db-0 starts empty, and the other members must fill it. That cannot be

@@ -36,9 +36,9 @@ record MapPod(
     enum State {
         risk("its data is at risk"),
         pending("does not run"),
-        remote("away from its data"),
+        remote("remote: no copy on its node"),
         changed("placed by the dry run"),
-        beside("beside its data"),
+        beside("local: a copy is on its node"),
         plain("other pod");
 
         final String meaning;

@@ -69,7 +69,7 @@ record OverviewHeadline(
         } else if (all.isEmpty()) {
             found.add(
                     away == 0 && !places.isEmpty() && !places.contains(Locality.Place.unknown)
-                            ? "Nothing needs attention: no pod is away from its data, and there is no database."
+                            ? "Nothing needs attention: no pod is remote, and there is no database."
                             : "There is no database to check.");
         } else if (survives) {
             String judged = partly ? "judged " : "";

@@ -14,7 +14,7 @@ public enum Preference {
     ROOM_FOR_COPY("its disks have room for the copy that follows the pod"),
     STORAGE("its storage system serves there"),
     APART("fewer other members are near"),
-    MARGIN("the database then has more copies to spare"),
+    MARGIN("the database then tolerates more failed members"),
     MID_ROLLOUT("it is safer if the rollout stops half-way"),
     FIRST_ORDINALS("the members that a scale-down leaves then stay apart");
 
