@@ -20,7 +20,7 @@ groups:
       namespace: '{{ reReplaceAll "/.*" "" $labels.policy }}'
       database: '{{ reReplaceAll ".*/" "" $labels.policy }}'
     annotations:
-      summary: "{{ $labels.policy }}: the data would not survive a failure that the policy names."
+      summary: "{{ $labels.policy }}: the database would not tolerate a failure that its policy names, such as losing a zone."
       runbook: docs/alerts/HoldfastDataAtRisk.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastDataAtRisk"
   - alert: HoldfastEvictionsRefused
@@ -44,7 +44,7 @@ groups:
       namespace: '{{ reReplaceAll "/.*" "" $labels.policy }}'
       database: '{{ reReplaceAll ".*/" "" $labels.policy }}'
     annotations:
-      summary: "{{ $labels.policy }}: some data has had no quorum for {{ $labels.what }}s for more than half of the last five minutes."
+      summary: "{{ $labels.policy }}: some data has been unavailable for {{ $labels.what }}s for more than half of the last five minutes."
       runbook: docs/alerts/HoldfastDataUnavailable.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastDataUnavailable"
   - alert: HoldfastDataUnknown
@@ -58,7 +58,7 @@ groups:
       namespace: '{{ reReplaceAll "/.*" "" $labels.policy }}'
       database: '{{ reReplaceAll ".*/" "" $labels.policy }}'
     annotations:
-      summary: "{{ $labels.policy }}: nobody knows whether the data survives the failures that the policy names."
+      summary: "{{ $labels.policy }}: Holdfast cannot tell whether the database tolerates the failures that its policy names."
       runbook: docs/alerts/HoldfastDataUnknown.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastDataUnknown"
   - alert: HoldfastDatabaseWithoutPolicy
@@ -70,7 +70,7 @@ groups:
       severity: warning
       namespace: "{{ $labels.database_namespace }}"
     annotations:
-      summary: "Namespace {{ $labels.database_namespace }} is protected, but has workloads with data and without a policy: {{ $value }}."
+      summary: "Namespace {{ $labels.database_namespace }} is protected, but some workloads with data have no policy. Count: {{ $value }}."
       runbook: docs/alerts/HoldfastDatabaseWithoutPolicy.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastDatabaseWithoutPolicy"
   - alert: HoldfastRequiredPodRemote
@@ -82,7 +82,7 @@ groups:
       severity: warning
       namespace: "{{ $labels.database_namespace }}"
     annotations:
-      summary: "Namespace {{ $labels.database_namespace }} has pods with the locality Required that run away from their copies: {{ $value }}."
+      summary: "Namespace {{ $labels.database_namespace }} has pods with locality Required on nodes without a current copy of their volume. Count: {{ $value }}."
       runbook: docs/alerts/HoldfastRequiredPodRemote.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastRequiredPodRemote"
   - alert: HoldfastGenerationFailing
@@ -94,7 +94,7 @@ groups:
       severity: warning
       namespace: "{{ $labels.database_namespace }}"
     annotations:
-      summary: "Namespace {{ $labels.database_namespace }} has generated policies that Holdfast cannot write: {{ $value }}."
+      summary: "Namespace {{ $labels.database_namespace }} has generated policies that Holdfast cannot write. Count: {{ $value }}."
       runbook: docs/alerts/HoldfastGenerationFailing.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastGenerationFailing"
   - alert: HoldfastNeededReportStale
@@ -107,7 +107,7 @@ groups:
       namespace: '{{ reReplaceAll "/.*" "" $labels.policy }}'
       database: '{{ reReplaceAll ".*/" "" $labels.policy }}'
     annotations:
-      summary: "{{ $labels.policy }}: a report is stale, failed or missing. Routing follows no failover, and required reports allow no eviction."
+      summary: "{{ $labels.policy }}: a DataReport is stale, failed or missing. Services routed by it miss failovers. If the policy requires reports, evictions are blocked."
       runbook: docs/alerts/HoldfastNeededReportStale.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastNeededReportStale"
   - alert: HoldfastReportStale
@@ -120,7 +120,7 @@ groups:
       namespace: '{{ reReplaceAll "/.*" "" $labels.policy }}'
       database: '{{ reReplaceAll ".*/" "" $labels.policy }}'
     annotations:
-      summary: "{{ $labels.policy }}: a report is stale or failed. Holdfast does not see whether a member falls behind."
+      summary: "{{ $labels.policy }}: a DataReport is stale or failed, so Holdfast cannot see whether a database pod lags."
       runbook: docs/alerts/HoldfastReportStale.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastReportStale"
   - alert: HoldfastRoutingStuck
@@ -134,7 +134,7 @@ groups:
       namespace: '{{ reReplaceAll "/.*" "" $labels.policy }}'
       database: '{{ reReplaceAll ".*/" "" $labels.policy }}'
     annotations:
-      summary: "{{ with $labels.policy }}{{ . }}: reports disagree about a leader.{{ else }}The routing labels cannot be written.{{ end }} A Service may send writes to the wrong member, or to none."
+      summary: "{{ with $labels.policy }}{{ . }}: DataReports disagree about the database's leader.{{ else }}Holdfast cannot write routing labels on pods.{{ end }} A Service may send writes to the wrong pod, or to none."
       runbook: docs/alerts/HoldfastRoutingStuck.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastRoutingStuck"
   - alert: HoldfastAbsent
@@ -142,7 +142,7 @@ groups:
     for: 5m
     labels: {severity: critical}
     annotations:
-      summary: No instance of Holdfast answers. Pods of policies with enforcement Enforce wait.
+      summary: Prometheus gets no metrics from Holdfast. While Holdfast is down, new pods of enforced policies wait.
       runbook: docs/alerts/HoldfastAbsent.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastAbsent"
   - alert: HoldfastNoLeader
@@ -150,7 +150,7 @@ groups:
     for: 5m
     labels: {severity: warning}
     annotations:
-      summary: No instance of Holdfast writes to the cluster. The status of policies is old, and new policies have no effect on new pods.
+      summary: Holdfast has no leader. Policy statuses are not updated, and new policies do not affect new pods.
       runbook: docs/alerts/HoldfastNoLeader.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastNoLeader"
   - alert: HoldfastSchedulerMissing
@@ -158,7 +158,7 @@ groups:
     for: 2m
     labels: {severity: critical}
     annotations:
-      summary: Holdfast's kube-scheduler does not run, or the calls of the cluster's own fail. New pods of policies with enforcement Enforce wait; others are placed without Holdfast.
+      summary: Holdfast's kube-scheduler is down, or the cluster's kube-scheduler cannot call Holdfast. New pods of enforced policies wait. Other pods are placed without Holdfast.
       runbook: docs/alerts/HoldfastSchedulerMissing.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastSchedulerMissing"
   - alert: HoldfastSchedulerNotAsking
@@ -166,7 +166,7 @@ groups:
     for: 5m
     labels: {severity: critical}
     annotations:
-      summary: The cluster's kube-scheduler places pods without an answer of Holdfast. Neither locality nor a policy decides their nodes.
+      summary: The cluster's kube-scheduler places pods without Holdfast, ignoring policies and data locality.
       runbook: docs/alerts/HoldfastSchedulerNotAsking.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastSchedulerNotAsking"
   - alert: HoldfastSchedulerUnchecked
@@ -175,7 +175,7 @@ groups:
     for: 2m
     labels: {severity: warning}
     annotations:
-      summary: For half an hour no probe has shown whether the cluster's kube-scheduler calls Holdfast.
+      summary: For 30 minutes, Holdfast has been unable to check whether the cluster's kube-scheduler calls Holdfast.
       runbook: docs/alerts/HoldfastSchedulerUnchecked.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastSchedulerUnchecked"
   - alert: HoldfastSchedulerMismatch
@@ -183,7 +183,7 @@ groups:
     for: 15m
     labels: {severity: warning}
     annotations:
-      summary: The version of Holdfast's kube-scheduler does not fit the cluster, so it may place no pod.
+      summary: Holdfast's kube-scheduler is too old or too new for the cluster, so pods may stay Pending.
       runbook: docs/alerts/HoldfastSchedulerMismatch.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastSchedulerMismatch"
   - alert: HoldfastCannotRead
@@ -209,7 +209,7 @@ groups:
     for: 10m
     labels: {severity: warning}
     annotations:
-      summary: One in a hundred answers to kube-scheduler takes longer than 250 ms.
+      summary: Holdfast takes over 250 ms for 1 % of kube-scheduler's calls.
       runbook: docs/alerts/HoldfastExtenderSlow.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastExtenderSlow"
   - alert: HoldfastPolicyRefused
@@ -222,7 +222,7 @@ groups:
       namespace: '{{ reReplaceAll "/.*" "" $labels.policy }}'
       database: '{{ reReplaceAll ".*/" "" $labels.policy }}'
     annotations:
-      summary: "{{ $labels.policy }}: the policy has an error, or asks for what the cluster cannot give now."
+      summary: "{{ $labels.policy }}: the policy has an error, or the cluster cannot currently meet it."
       runbook: docs/alerts/HoldfastPolicyRefused.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastPolicyRefused"
   - alert: HoldfastHookErrors
@@ -230,7 +230,7 @@ groups:
     for: 10m
     labels: {severity: warning}
     annotations:
-      summary: The API server gets no answer from Holdfast's webhooks ({{ $labels.outcome }}).
+      summary: Some API server calls to Holdfast's webhooks fail ({{ $labels.outcome }}).
       runbook: docs/alerts/HoldfastHookErrors.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastHookErrors"
   - alert: HoldfastHooksUnreachable
@@ -240,7 +240,7 @@ groups:
     keep_firing_for: 3m
     labels: {severity: critical}
     annotations:
-      summary: The API server does not reach Holdfast's webhooks. Pods of policies with enforcement Enforce are neither created nor evicted.
+      summary: The API server cannot reach Holdfast's webhooks. Pods of enforced policies cannot be created or evicted.
       runbook: docs/alerts/HoldfastHooksUnreachable.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastHooksUnreachable"
   - alert: HoldfastLowMemory
@@ -249,7 +249,7 @@ groups:
     keep_firing_for: 15m
     labels: {severity: warning}
     annotations:
-      summary: An instance of Holdfast has nearly filled its heap. Raise its memory limit before it stalls.
+      summary: A Holdfast pod has nearly filled its heap. Raise its memory limit before it stalls.
       runbook: docs/alerts/HoldfastLowMemory.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastLowMemory"
   - alert: HoldfastAuthorityFailing
@@ -257,7 +257,7 @@ groups:
     for: 15m
     labels: {severity: warning}
     annotations:
-      summary: Something is wrong with the authority that signs Holdfast's certificates. They still work, and may not be renewed.
+      summary: Holdfast's certificate authority has a fault. Current certificates still work, but their renewal may fail.
       runbook: docs/alerts/HoldfastAuthorityFailing.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastAuthorityFailing"
   - alert: HoldfastCertificateExpires
@@ -265,7 +265,7 @@ groups:
     for: 10m
     labels: {severity: critical}
     annotations:
-      summary: The certificate of the {{ $labels.listener }} listener expires in less than a day and was not renewed.
+      summary: The certificate of Holdfast's {{ $labels.listener }} listener expires in less than a day and was not renewed.
       runbook: docs/alerts/HoldfastCertificateExpires.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastCertificateExpires"
   # An instance that kube-scheduler has not called since the renewal still knows the old certificate, hence max.
@@ -274,7 +274,7 @@ groups:
     for: 15m
     labels: {severity: warning}
     annotations:
-      summary: The certificate with which kube-scheduler calls Holdfast expires in less than a week.
+      summary: kube-scheduler's client certificate for Holdfast expires in less than a week.
       runbook: docs/alerts/HoldfastSchedulerCertificateExpires.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastSchedulerCertificateExpires"
 # 30 days of a counter are too much for one query, so the first rule keeps a sum for every four minutes. Prometheus shows a value for five minutes after it was

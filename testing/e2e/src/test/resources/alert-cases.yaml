@@ -19,12 +19,12 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: shop, database: pg, policy: shop/pg}
       exp_annotations:
-        summary: "shop/pg: the data would not survive a failure that the policy names."
+        summary: "shop/pg: the database would not tolerate a failure that its policy names, such as losing a zone."
         runbook: docs/alerts/HoldfastDataAtRisk.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastDataAtRisk
     - exp_labels: {severity: warning, namespace: bus, database: kafka.main, policy: bus/kafka.main}
       exp_annotations:
-        summary: "bus/kafka.main: the data would not survive a failure that the policy names."
+        summary: "bus/kafka.main: the database would not tolerate a failure that its policy names, such as losing a zone."
         runbook: docs/alerts/HoldfastDataAtRisk.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastDataAtRisk
 - name: a plain scrape gives the same labels, and the alert ends when the data is safe
@@ -38,7 +38,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: shop, database: pg, policy: shop/pg}
       exp_annotations:
-        summary: "shop/pg: the data would not survive a failure that the policy names."
+        summary: "shop/pg: the database would not tolerate a failure that its policy names, such as losing a zone."
         runbook: docs/alerts/HoldfastDataAtRisk.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastDataAtRisk
   - {eval_time: 17m, alertname: HoldfastDataAtRisk, exp_alerts: []}
@@ -66,7 +66,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: shop, database: pg, policy: shop/pg}
       exp_annotations:
-        summary: "shop/pg: the data would not survive a failure that the policy names."
+        summary: "shop/pg: the database would not tolerate a failure that its policy names, such as losing a zone."
         runbook: docs/alerts/HoldfastDataAtRisk.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastDataAtRisk
   - eval_time: 18m
@@ -74,7 +74,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: shop, database: pg, policy: shop/pg}
       exp_annotations:
-        summary: "shop/pg: the data would not survive a failure that the policy names."
+        summary: "shop/pg: the database would not tolerate a failure that its policy names, such as losing a zone."
         runbook: docs/alerts/HoldfastDataAtRisk.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastDataAtRisk
   - eval_time: 20m
@@ -82,7 +82,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: shop, database: pg, policy: shop/pg}
       exp_annotations:
-        summary: "shop/pg: the data would not survive a failure that the policy names."
+        summary: "shop/pg: the database would not tolerate a failure that its policy names, such as losing a zone."
         runbook: docs/alerts/HoldfastDataAtRisk.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastDataAtRisk
   - eval_time: 22m
@@ -90,7 +90,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: shop, database: pg, policy: shop/pg}
       exp_annotations:
-        summary: "shop/pg: the data would not survive a failure that the policy names."
+        summary: "shop/pg: the database would not tolerate a failure that its policy names, such as losing a zone."
         runbook: docs/alerts/HoldfastDataAtRisk.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastDataAtRisk
 - name: the word of a new leader counts at once
@@ -115,7 +115,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: shop, database: pg, policy: shop/pg}
       exp_annotations:
-        summary: "shop/pg: the data would not survive a failure that the policy names."
+        summary: "shop/pg: the database would not tolerate a failure that its policy names, such as losing a zone."
         runbook: docs/alerts/HoldfastDataAtRisk.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastDataAtRisk
   - {eval_time: 17m, alertname: HoldfastDataAtRisk, exp_alerts: []}
@@ -139,7 +139,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: critical, namespace: shop, database: pg, policy: shop/pg, role: data, what: write}
       exp_annotations:
-        summary: "shop/pg: some data has had no quorum for writes for more than half of the last five minutes."
+        summary: "shop/pg: some data has been unavailable for writes for more than half of the last five minutes."
         runbook: docs/alerts/HoldfastDataUnavailable.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastDataUnavailable
   - eval_time: 19m
@@ -147,7 +147,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: critical, namespace: shop, database: pg, policy: shop/pg, role: data, what: write}
       exp_annotations:
-        summary: "shop/pg: some data has had no quorum for writes for more than half of the last five minutes."
+        summary: "shop/pg: some data has been unavailable for writes for more than half of the last five minutes."
         runbook: docs/alerts/HoldfastDataUnavailable.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastDataUnavailable
 - name: an unknown database has one alert, also if its policy cannot be read
@@ -168,12 +168,12 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: shop, database: pg, policy: shop/pg, role: data}
       exp_annotations:
-        summary: "shop/pg: nobody knows whether the data survives the failures that the policy names."
+        summary: "shop/pg: Holdfast cannot tell whether the database tolerates the failures that its policy names."
         runbook: docs/alerts/HoldfastDataUnknown.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastDataUnknown
     - exp_labels: {severity: warning, namespace: shop, database: unread, policy: shop/unread}
       exp_annotations:
-        summary: "shop/unread: nobody knows whether the data survives the failures that the policy names."
+        summary: "shop/unread: Holdfast cannot tell whether the database tolerates the failures that its policy names."
         runbook: docs/alerts/HoldfastDataUnknown.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastDataUnknown
 - name: a stale report is urgent only where it is needed
@@ -192,7 +192,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: critical, namespace: shop, database: pg, policy: shop/pg}
       exp_annotations:
-        summary: "shop/pg: a report is stale, failed or missing. Routing follows no failover, and required reports allow no eviction."
+        summary: "shop/pg: a DataReport is stale, failed or missing. Services routed by it miss failovers. If the policy requires reports, evictions are blocked."
         runbook: docs/alerts/HoldfastNeededReportStale.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastNeededReportStale
   - {eval_time: 14m, alertname: HoldfastReportStale, exp_alerts: []}
@@ -201,7 +201,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: bus, database: kafka, policy: bus/kafka}
       exp_annotations:
-        summary: "bus/kafka: a report is stale or failed. Holdfast does not see whether a member falls behind."
+        summary: "bus/kafka: a DataReport is stale or failed, so Holdfast cannot see whether a database pod lags."
         runbook: docs/alerts/HoldfastReportStale.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastReportStale
 - name: a conflict of reports names its database
@@ -218,7 +218,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: critical, namespace: shop, database: pg, policy: shop/pg}
       exp_annotations:
-        summary: "shop/pg: reports disagree about a leader. A Service may send writes to the wrong member, or to none."
+        summary: "shop/pg: DataReports disagree about the database's leader. A Service may send writes to the wrong pod, or to none."
         runbook: docs/alerts/HoldfastRoutingStuck.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastRoutingStuck
 - name: labels that cannot be written name no database
@@ -232,7 +232,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: critical}
       exp_annotations:
-        summary: "The routing labels cannot be written. A Service may send writes to the wrong member, or to none."
+        summary: "Holdfast cannot write routing labels on pods. A Service may send writes to the wrong pod, or to none."
         runbook: docs/alerts/HoldfastRoutingStuck.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastRoutingStuck
 - name: a refused policy is named
@@ -249,7 +249,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: shop, database: pg, policy: shop/pg}
       exp_annotations:
-        summary: "shop/pg: the policy has an error, or asks for what the cluster cannot give now."
+        summary: "shop/pg: the policy has an error, or the cluster cannot currently meet it."
         runbook: docs/alerts/HoldfastPolicyRefused.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastPolicyRefused
 - name: a source that fails keeps its namespace with either scrape
@@ -285,7 +285,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning}
       exp_annotations:
-        summary: The version of Holdfast's kube-scheduler does not fit the cluster, so it may place no pod.
+        summary: Holdfast's kube-scheduler is too old or too new for the cluster, so pods may stay Pending.
         runbook: docs/alerts/HoldfastSchedulerMismatch.md
         runbook_url: "http://localhost:9445/runbook?alert=HoldfastSchedulerMismatch"
 - name: a scheduler that does not ask fires once that lasts
@@ -300,7 +300,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: critical}
       exp_annotations:
-        summary: The cluster's kube-scheduler places pods without an answer of Holdfast. Neither locality nor a policy decides their nodes.
+        summary: The cluster's kube-scheduler places pods without Holdfast, ignoring policies and data locality.
         runbook: docs/alerts/HoldfastSchedulerNotAsking.md
         runbook_url: "http://localhost:9445/runbook?alert=HoldfastSchedulerNotAsking"
 - name: probes that show nothing fire after half an hour, and those that come every ten minutes never
@@ -315,7 +315,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning}
       exp_annotations:
-        summary: For half an hour no probe has shown whether the cluster's kube-scheduler calls Holdfast.
+        summary: For 30 minutes, Holdfast has been unable to check whether the cluster's kube-scheduler calls Holdfast.
         runbook: docs/alerts/HoldfastSchedulerUnchecked.md
         runbook_url: "http://localhost:9445/runbook?alert=HoldfastSchedulerUnchecked"
   - {eval_time: 63m, alertname: HoldfastSchedulerUnchecked}
@@ -335,7 +335,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: wiki, database_namespace: wiki}
       exp_annotations:
-        summary: "Namespace wiki has pods with the locality Required that run away from their copies: 2."
+        summary: "Namespace wiki has pods with locality Required on nodes without a current copy of their volume. Count: 2."
         runbook: docs/alerts/HoldfastRequiredPodRemote.md
         runbook_url: "http://localhost:9445/runbook?alert=HoldfastRequiredPodRemote"
 - name: the certificate of kube-scheduler fires a week before its end, until one instance sees a new one
@@ -352,7 +352,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning}
       exp_annotations:
-        summary: The certificate with which kube-scheduler calls Holdfast expires in less than a week.
+        summary: kube-scheduler's client certificate for Holdfast expires in less than a week.
         runbook: docs/alerts/HoldfastSchedulerCertificateExpires.md
         runbook_url: "http://localhost:9445/runbook?alert=HoldfastSchedulerCertificateExpires"
   - {eval_time: 50m, alertname: HoldfastSchedulerCertificateExpires}
@@ -370,7 +370,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning}
       exp_annotations:
-        summary: "No instance of Holdfast writes to the cluster. The status of policies is old, and new policies have no effect on new pods."
+        summary: "Holdfast has no leader. Policy statuses are not updated, and new policies do not affect new pods."
         runbook: docs/alerts/HoldfastNoLeader.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastNoLeader
 - name: Low memory is told at once, and a restart does not end the alert
@@ -385,7 +385,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning}
       exp_annotations:
-        summary: "An instance of Holdfast has nearly filled its heap. Raise its memory limit before it stalls."
+        summary: "A Holdfast pod has nearly filled its heap. Raise its memory limit before it stalls."
         runbook: docs/alerts/HoldfastLowMemory.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastLowMemory
   - {eval_time: 25m, alertname: HoldfastLowMemory, exp_alerts: []}
@@ -401,7 +401,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: critical}
       exp_annotations:
-        summary: "No instance of Holdfast answers. Pods of policies with enforcement Enforce wait."
+        summary: "Prometheus gets no metrics from Holdfast. While Holdfast is down, new pods of enforced policies wait."
         runbook: docs/alerts/HoldfastAbsent.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastAbsent
 - name: a protected namespace with gaps is named
@@ -422,7 +422,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: shop, database_namespace: shop}
       exp_annotations:
-        summary: "Namespace shop is protected, but has workloads with data and without a policy: 2."
+        summary: "Namespace shop is protected, but some workloads with data have no policy. Count: 2."
         runbook: docs/alerts/HoldfastDatabaseWithoutPolicy.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastDatabaseWithoutPolicy
   - {eval_time: 9m, alertname: HoldfastGenerationFailing, exp_alerts: []}
@@ -431,7 +431,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: bus, database_namespace: bus}
       exp_annotations:
-        summary: "Namespace bus has generated policies that Holdfast cannot write: 1."
+        summary: "Namespace bus has generated policies that Holdfast cannot write. Count: 1."
         runbook: docs/alerts/HoldfastGenerationFailing.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastGenerationFailing
 - name: an accepted risk raises no alert
