@@ -43,7 +43,7 @@ spec:
     - name: Checked
       type: date
       jsonPath: .status.checkedAt
-      description: How long ago that was judged.
+      description: How long ago that was evaluated.
     - name: Why
       type: string
       jsonPath: .status.why
@@ -73,7 +73,7 @@ spec:
                 type: string
                 maxLength: 253
           spec:
-            description: "Which pods hold data, how that data is replicated, and which failures it must survive."
+            description: "Which pods form the database (its members), how they replicate data, and which failures the database must tolerate (its goals)."
             type: object
             required:
             - selector
@@ -89,24 +89,24 @@ spec:
               message: "volume.within names a domain that domains does not declare. Write node or a name from domains. Without domains, write node or zone"
             properties:
               enforcement:
-                description: "`Warn` scores nodes, warns and records, and refuses nothing. `Enforce` also refuses placements, bindings, preemptions and evictions that would break a goal."
+                description: "`Warn` prefers safe nodes and reports violations, but refuses nothing. `Enforce` also refuses placements, bindings, preemptions and evictions that would violate a goal."
                 type: string
                 enum:
                 - Warn
                 - Enforce
                 default: Warn
               maxWait:
-                description: "How long a member may stay pending for a better node under `Enforce`: a duration, or `Unlimited`. After that time it gets the best node that kube-scheduler offers. A node that is NotReady for longer counts as lost."
+                description: "Under `Enforce`, how long a member may stay pending while it waits for a safer node: a duration, or `Unlimited`. Afterwards it gets the best available node. A node that is NotReady for longer than this counts as lost."
                 type: string
                 maxLength: 2048
                 pattern: "^(Unlimited|([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?)$"
                 default: 10m
               selector:
-                description: The pods of this namespace that this policy applies to.
+                description: Selects the members among this namespace's pods.
                 type: object
                 properties:
                   matchLabels:
-                    description: Labels that must be there with exactly these values.
+                    description: "Labels that the pod must have, with these values."
                     type: object
                     maxProperties: 64
                     additionalProperties:
@@ -114,7 +114,7 @@ spec:
                       type: string
                       maxLength: 2048
                   matchExpressions:
-                    description: "Requirements on labels, all of which must hold."
+                    description: Requirements that the pod's labels must all meet.
                     type: array
                     maxItems: 64
                     x-kubernetes-list-type: atomic
@@ -151,14 +151,14 @@ spec:
                             type: string
                             maxLength: 2048
               domains:
-                description: "Failure domains, outermost first; a value is qualified by the outer ones. `node` is the Node object and is always there, innermost. Without this field: zone (`topology.kubernetes.io/zone`) and node."
+                description: "The levels at which nodes fail together, widest first. Racks with the same name in different zones are different racks. `node` is always the last level. Default: `zone` (`topology.kubernetes.io/zone`) and `node`."
                 type: array
                 maxItems: 8
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - name
                 items:
-                  description: "A kind of failure domain: every value of one node label is one domain."
+                  description: "A failure domain: a level at which nodes fail together, such as zone or rack. Nodes with the same value of the label `key` fail together."
                   type: object
                   required:
                   - name
@@ -170,19 +170,19 @@ spec:
                       maxLength: 2048
                       pattern: "^([a-z]([-a-z0-9]{0,30}[a-z0-9])?)$"
                     key:
-                      description: "The node label whose values are the domains. Not read for `node`, which is the Node object itself."
+                      description: "The node label, such as `topology.kubernetes.io/zone`. Ignored for the domain `node`."
                       type: string
                       minLength: 1
                       maxLength: 317
                     onMissing:
-                      description: "What a node without the label is: `Deny` refuses it and leaves its domain unknown; `Alone` makes it a domain of its own."
+                      description: "How to treat a node without the label. `Deny` refuses the node, and treats its location as unknown. `Alone` assumes that the node fails independently."
                       type: string
                       enum:
                       - Deny
                       - Alone
                       default: Deny
                     values:
-                      description: "The values that there should be, for clusters with a node autoscaler. A member waits for a listed value without a node as it does for a full one. Nodes with other values stay allowed. Only for the first domain, and not for `node`."
+                      description: "For clusters with a node autoscaler: the expected label values, such as all zones. A pending member waits for a listed zone without nodes, as it does for a full zone. Unlisted zones stay allowed. Only for the first domain, and not for `node`."
                       type: array
                       maxItems: 16
                       x-kubernetes-list-type: set
@@ -191,7 +191,7 @@ spec:
                         type: string
                         maxLength: 2048
               roles:
-                description: "Members with the same job. Roles may overlap: all rules hold."
+                description: Sets of members that share rules. A member with several roles must meet the rules of each.
                 type: array
                 minItems: 1
                 maxItems: 16
@@ -199,7 +199,7 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
                 items:
-                  description: "Members with the same job: how their data is replicated, and which failures it must survive."
+                  description: "A role is a set of members (database pods) that share rules, such as Kafka's brokers or its controllers."
                   type: object
                   required:
                   - replication
@@ -218,11 +218,11 @@ spec:
                       pattern: "^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)$"
                       default: members
                     selector:
-                      description: "Which of the policy's pods have this role; all, without this field."
+                      description: "Selects the role's members among the policy's pods. Default: all."
                       type: object
                       properties:
                         matchLabels:
-                          description: Labels that must be there with exactly these values.
+                          description: "Labels that the pod must have, with these values."
                           type: object
                           maxProperties: 64
                           additionalProperties:
@@ -230,7 +230,7 @@ spec:
                             type: string
                             maxLength: 2048
                         matchExpressions:
-                          description: "Requirements on labels, all of which must hold."
+                          description: Requirements that the pod's labels must all meet.
                           type: array
                           maxItems: 64
                           x-kubernetes-list-type: atomic
@@ -267,7 +267,7 @@ spec:
                                   type: string
                                   maxLength: 2048
                     members:
-                      description: "Members by ordinal, for pods of one StatefulSet that no label tells apart."
+                      description: "Selects members by StatefulSet ordinal, if no label tells the roles apart."
                       type: object
                       required:
                       - ordinals
@@ -278,11 +278,11 @@ spec:
                           maxLength: 2048
                           pattern: "^([0-9]{1,9}(-[0-9]{1,9})?(,[0-9]{1,9}(-[0-9]{1,9})?){0,63})$"
                     initializers:
-                      description: "Pods that choose a member's place before the member exists, such as a Job that first mounts its PVC. They are placed as that member, and never counted. Without this field, these are CloudNativePG's Jobs, and pods with the label mon_canary."
+                      description: "Selects helper pods that decide a future member's location, such as a Job that first mounts its PVC. Holdfast places a helper like that member, but never counts it. Default: CloudNativePG's Jobs, and pods with the label `mon_canary`."
                       type: object
                       properties:
                         matchLabels:
-                          description: Labels that must be there with exactly these values.
+                          description: "Labels that the pod must have, with these values."
                           type: object
                           maxProperties: 64
                           additionalProperties:
@@ -290,7 +290,7 @@ spec:
                             type: string
                             maxLength: 2048
                         matchExpressions:
-                          description: "Requirements on labels, all of which must hold."
+                          description: Requirements that the pod's labels must all meet.
                           type: array
                           maxItems: 64
                           x-kubernetes-list-type: atomic
@@ -327,7 +327,7 @@ spec:
                                   type: string
                                   maxLength: 2048
                     replication:
-                      description: "Who holds the same data, and how many copies there are meant to be."
+                      description: "Which members store the same data, and how many replicas there should be."
                       type: object
                       required:
                       - factor
@@ -346,7 +346,7 @@ spec:
                         message: external must be less than factor
                       properties:
                         by:
-                          description: "Who holds the same data. `Any`: the database chooses, so any `factor` members may hold a piece of data (Cassandra, Kafka, Elasticsearch). `All`: all members of the role hold all data. `Labels`: members with the same values of `labels`. `Pattern`: members with the same captures of `pattern` on the name. `Annotation` is deprecated: the groups that `annotation` lists. Default: `All` where `erasure`, `witness`, `nonVoting`, `votes`, `unitsPerMember` or `external` is set, else `Any`, which is right for every database that has just `factor` members, too."
+                          description: "Which members form a group. `Any`: the database picks any `factor` members for each piece of data (Cassandra, Kafka, Elasticsearch). `All`: every member stores all data. `Labels`, `Pattern`: see `labels` and `pattern`. `Annotation` is deprecated. The default is `Any`, which also fits a database with exactly `factor` members. It is `All` if you set `erasure`, `witness`, `nonVoting`, `votes`, `unitsPerMember` or `external`."
                           type: string
                           enum:
                           - All
@@ -355,13 +355,13 @@ spec:
                           - Annotation
                           - Any
                         factor:
-                          description: "The size of a replica group, in units. A member that is absent counts as failed."
+                          description: The number of units in a complete replica group. A missing member counts as failed.
                           type: integer
                           format: int32
                           minimum: 1
                           maximum: 1000
                         labels:
-                          description: "Labels whose values together name the replica group, with `by: Labels`."
+                          description: "With `by: Labels`: pods with the same values of these labels, such as a shard label, form a group."
                           type: array
                           maxItems: 8
                           x-kubernetes-list-type: set
@@ -370,16 +370,16 @@ spec:
                             type: string
                             maxLength: 2048
                         pattern:
-                          description: "Regular expression (RE2 syntax) on the pod's name. Its captures together name the replica group, with `by: Pattern`. Counts in braces (`a{3}`) must be small."
+                          description: "With `by: Pattern`: a regular expression (RE2) for the pod's name. Pods with the same captures form a group. Repeat counts, as in `a{3}`, must be small."
                           type: string
                           minLength: 1
                           maxLength: 512
                         rack:
-                          description: "The database's own rack, which limits the choices of `Any`."
+                          description: "With `by: Any`: the racks over which the database spreads each group."
                           type: object
                           properties:
                             domain:
-                              description: The domain whose value is a member's rack when the label is absent.
+                              description: The failure domain that serves as the rack if the pod has no rack label.
                               type: string
                               minLength: 1
                               maxLength: 32
@@ -390,31 +390,31 @@ spec:
                               minLength: 1
                               maxLength: 317
                             max:
-                              description: "At most so many of a replica group in one rack (CockroachDB, TiKV, Kafka: factor / racks, rounded up; HDFS: 2). Without it Cassandra's walk: as many racks as there are, repeats in any."
+                              description: "The most members of one replica group that the database puts in one rack. For CockroachDB, TiKV and Kafka, use `factor` divided by the number of racks, rounded up. For HDFS, use 2. By default, a group uses as many racks as possible and its remaining members may be in any rack, as in Cassandra."
                               type: integer
                               format: int32
                               minimum: 1
                               maximum: 1000
                         external:
-                          description: "Units outside this cluster (other regions). They count as up, in domains of their own."
+                          description: "Units outside this cluster, for example in other regions. Holdfast assumes that they are up and fail independently."
                           type: integer
                           format: int32
                           minimum: 0
                           maximum: 999
                           default: 0
                         unitsPerMember:
-                          description: Drives or copies that one member gives.
+                          description: "How many units one member provides, such as its drives."
                           type: integer
                           format: int32
                           minimum: 1
                           maximum: 1000
                           default: 1
                         witness:
-                          description: Members that vote and hold no data (arbiters).
+                          description: Selects members that vote but store no data (arbiters).
                           type: object
                           properties:
                             matchLabels:
-                              description: Labels that must be there with exactly these values.
+                              description: "Labels that the pod must have, with these values."
                               type: object
                               maxProperties: 64
                               additionalProperties:
@@ -422,7 +422,7 @@ spec:
                                 type: string
                                 maxLength: 2048
                             matchExpressions:
-                              description: "Requirements on labels, all of which must hold."
+                              description: Requirements that the pod's labels must all meet.
                               type: array
                               maxItems: 64
                               x-kubernetes-list-type: atomic
@@ -459,11 +459,11 @@ spec:
                                       type: string
                                       maxLength: 2048
                         nonVoting:
-                          description: "Members that hold data and neither vote nor acknowledge (MongoDB's non-voting members, Vitess rdonly, etcd learners)."
+                          description: "Selects members that store data, but neither vote nor acknowledge writes (MongoDB's non-voting members, Vitess rdonly, etcd learners)."
                           type: object
                           properties:
                             matchLabels:
-                              description: Labels that must be there with exactly these values.
+                              description: "Labels that the pod must have, with these values."
                               type: object
                               maxProperties: 64
                               additionalProperties:
@@ -471,7 +471,7 @@ spec:
                                 type: string
                                 maxLength: 2048
                             matchExpressions:
-                              description: "Requirements on labels, all of which must hold."
+                              description: Requirements that the pod's labels must all meet.
                               type: array
                               maxItems: 64
                               x-kubernetes-list-type: atomic
@@ -508,14 +508,14 @@ spec:
                                       type: string
                                       maxLength: 2048
                         erasure:
-                          description: "Erasure coding: data lives while at least `data` units do."
+                          description: Set this if the database uses erasure coding.
                           type: object
                           required:
                           - data
                           - parity
                           properties:
                             data:
-                              description: "Data units (k): this many must live."
+                              description: Data units (k). This many units must survive.
                               type: integer
                               format: int32
                               minimum: 1
@@ -532,7 +532,7 @@ spec:
                           minLength: 1
                           maxLength: 317
                         votes:
-                          description: "Deprecated: use `nonVoting`. The votes of a member, where they differ."
+                          description: "Deprecated: use `nonVoting`. For members with different numbers of votes."
                           type: object
                           required:
                           - label
@@ -547,39 +547,39 @@ spec:
                       type: object
                       properties:
                         read:
-                          description: Units that a read needs. Default `Majority`; with erasure coding the data units.
+                          description: "Units that a read needs. Default `Majority`, or `erasure.data` with erasure coding."
                           x-kubernetes-int-or-string: true
                           minimum: 1
                           maximum: 1000
                           maxLength: 16
                           pattern: ^(One|Majority|All)$
                         write:
-                          description: "Units that a write needs. Default `Majority`; with erasure coding the data units, and one more where data and parity are equal."
+                          description: "Units that a write needs. Default `Majority`. With erasure coding, the default is `erasure.data`, plus one if `data` equals `parity`."
                           x-kubernetes-int-or-string: true
                           minimum: 1
                           maximum: 1000
                           maxLength: 16
                           pattern: ^(One|Majority|All)$
                         acks:
-                          description: "Data units that must acknowledge a write, where votes alone do not say it."
+                          description: "How many units with data must acknowledge a write. Set it if `write` also counts votes without data, such as a witness's."
                           type: integer
                           format: int32
                           minimum: 1
                           maximum: 1000
                           default: 1
                     survive:
-                      description: "The failures that must be survived, each entry one simultaneous failure. Without this field: one node."
+                      description: "The goals: failures that the database must tolerate. Each entry is checked separately. Default: the loss of one node."
                       type: array
                       maxItems: 16
                       x-kubernetes-list-type: atomic
                       items:
-                        description: "One simultaneous failure that must be survived, and what must be kept through it."
+                        description: "A goal: a failure that the database must tolerate, and what must still work afterwards."
                         type: object
                         required:
                         - lose
                         properties:
                           lose:
-                            description: "How many values of each domain fail at once: `{zone: 1, node: 1}` is a zone and one more node."
+                            description: "What fails at the same time. `{zone: 1, node: 1}` means any one zone plus any one other node."
                             type: object
                             minProperties: 1
                             maxProperties: 4
@@ -590,12 +590,12 @@ spec:
                               minimum: 1
                               maximum: 16
                           keep:
-                            description: "What must be kept: `Read`, `Write`, `Data` (some copy of everything lives), `Acked` (no acknowledged write is lost). Default Read and Write."
+                            description: "What must survive the failure. `Read`, `Write`: all data can be read, or written. `Data`: all data still exists. `Acked`: no acknowledged write is lost. Default `[Read, Write]`."
                             type: array
                             maxItems: 4
                             x-kubernetes-list-type: set
                             items:
-                              description: What must be kept through the failure.
+                              description: What must survive the failure.
                               type: string
                               enum:
                               - Read
@@ -603,41 +603,41 @@ spec:
                               - Data
                               - Acked
                           after:
-                            description: "`Now`: with everything where it is. `Failover`: members may restart where their volume has a copy. Default `Now`, and `Failover` where the factor is 1."
+                            description: "`Now` counts only the members that are still up after the failure. `Failover` also counts members that could restart elsewhere with their volumes. Default `Now`, or `Failover` if `replication.factor` is 1."
                             type: string
                             enum:
                             - Now
                             - Failover
                           mayFail:
-                            description: '`true` accepts the goal although no placement can hold it. It is judged and reported like any other.'
+                            description: '`true` accepts the policy even if no placement can meet this goal. Holdfast still checks and reports the goal.'
                             type: boolean
                     spread:
-                      description: At most so many members of one replica group in one domain value.
+                      description: "Limits on the members per zone, rack or node."
                       type: array
                       maxItems: 16
                       x-kubernetes-list-type: map
                       x-kubernetes-list-map-keys:
                       - domain
                       items:
-                        description: "At most `max` members of one replica group (of the role, when `by` is `Any`) in one value of a domain."
+                        description: "Limits how many members of one replica group may share a zone, rack or node. `{domain: zone, max: 2}` allows two per zone. With `replication.by: Any`, the limit counts all members of the role."
                         type: object
                         required:
                         - domain
                         properties:
                           domain:
-                            description: The domain's name.
+                            description: "The failure domain, such as `zone` or `node`."
                             type: string
                             minLength: 1
                             maxLength: 32
                           max:
-                            description: How many members one value may hold. Not read when mode is Auto.
+                            description: "The limit. Ignored with `mode: Auto`."
                             type: integer
                             format: int32
                             minimum: 1
                             maximum: 1000
                             default: 1
                           mode:
-                            description: "`Required` refuses more, `Preferred` scores it down, `Auto` has no rule of its own: the survival rule decides."
+                            description: "`Required` refuses nodes that would exceed `max`. `Preferred` gives them a lower score. `Auto` has no limit of its own: the goals in `survive` decide."
                             type: string
                             enum:
                             - Required
@@ -645,20 +645,20 @@ spec:
                             - Auto
                             default: Required
                     volume:
-                      description: "Which volumes are data, and what the storage promises about their copies."
+                      description: "Which volumes contain data, and how the storage system replicates them."
                       type: object
                       properties:
                         claims:
-                          description: "Names of the claim templates (or pod volumes) that hold data; all claims, without this field."
+                          description: "The names of the `volumeClaimTemplates` (or pod volumes) that contain data. Default: all PVCs."
                           type: array
                           maxItems: 32
                           x-kubernetes-list-type: set
                           items:
-                            description: A claim template's or volume's name.
+                            description: The name of a volumeClaimTemplate or of a volume.
                             type: string
                             maxLength: 2048
                         copies:
-                          description: "Copies that the storage keeps of one volume: `Auto` as the storage says, `0` not modelled and taken as always there (opaque network volumes), or a number."
+                          description: "The number of copies of each volume. `Auto` uses the storage system's number. With `0`, Holdfast assumes that the volume is always available, which suits network volumes whose copies it cannot see."
                           x-kubernetes-int-or-string: true
                           minimum: 0
                           maximum: 100
@@ -666,7 +666,7 @@ spec:
                           pattern: ^(Auto)$
                           default: Auto
                         usable:
-                          description: "How many copies must live for the volume to attach: `Auto` as the storage says, `Any`, `Majority`, `All`."
+                          description: How many copies must survive for the volume to attach. `Auto` uses the storage system's rule.
                           type: string
                           enum:
                           - Auto
@@ -675,16 +675,16 @@ spec:
                           - All
                           default: Auto
                         within:
-                          description: The domain that must hold all copies of one member.
+                          description: "A failure domain. With `zone`, all copies of one member's volumes must be in the same zone."
                           type: string
                           minLength: 1
                           maxLength: 32
                     dataLocality:
-                      description: Whether members run where a current copy of their volumes is.
+                      description: Whether members should run on nodes that store their volumes.
                       type: object
                       properties:
                         mode:
-                          description: "`Required` refuses other nodes, `Preferred` scores them down, `Off` does not look."
+                          description: '`Required` refuses nodes without a current copy. `Preferred` gives them a lower score. `Off` ignores copies.'
                           type: string
                           enum:
                           - Required
@@ -692,31 +692,31 @@ spec:
                           - "Off"
                           default: Preferred
                         weight:
-                          description: "How much locality weighs in the score when it is preferred, in percent."
+                          description: "With `Preferred`: how strongly a local copy raises a node's score, in percent."
                           type: integer
                           format: int32
                           minimum: 0
                           maximum: 100
                           default: 50
                     disruption:
-                      description: What must hold after a voluntary eviction.
+                      description: When a member may be evicted.
                       type: object
                       properties:
                         keep:
-                          description: "`Quorum`: every replica group can still be read and written. `Survive`: every goal still holds as well."
+                          description: "`Quorum`: all data must stay readable and writable without the member. `Survive`: the database must also still tolerate every failure in `survive`."
                           type: string
                           enum:
                           - Quorum
                           - Survive
                           default: Quorum
                         settle:
-                          description: "How long a member counts as not yet back after it turned Ready, for databases whose readiness does not mean caught up; for example `30s`, `5m`."
+                          description: "For databases that are Ready before they have resynced. After a member turns Ready, eviction checks count it as down for this long, for example `5m`."
                           type: string
                           maxLength: 2048
                           pattern: "^(([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?)$"
                           default: 0s
                     overrides:
-                      description: What differs for this role in the pods of one StatefulSet.
+                      description: "Changes to this role's pods, if one StatefulSet runs several roles."
                       type: object
                       properties:
                         labels:
@@ -736,14 +736,14 @@ spec:
                             type: string
                             maxLength: 2048
                         containers:
-                          description: "What differs in the containers, by container name."
+                          description: "Changes to containers, by container name."
                           type: array
                           maxItems: 16
                           x-kubernetes-list-type: map
                           x-kubernetes-list-map-keys:
                           - name
                           items:
-                            description: What differs in one container.
+                            description: Changes to one container of the role's pods.
                             type: object
                             required:
                             - name
@@ -754,7 +754,7 @@ spec:
                                 maxLength: 2048
                                 pattern: "^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)$"
                               image:
-                                description: The image to run instead.
+                                description: Replaces the container's image.
                                 type: string
                                 minLength: 1
                                 maxLength: 1024
@@ -777,7 +777,7 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                               args:
-                                description: Arguments to run with instead.
+                                description: Replaces the container's arguments.
                                 type: array
                                 maxItems: 128
                                 x-kubernetes-list-type: atomic
@@ -786,47 +786,47 @@ spec:
                                   type: string
                                   maxLength: 2048
                               resources:
-                                description: Resource requests and limits instead (core/v1 ResourceRequirements).
+                                description: Replaces the container's requests and limits (core/v1 ResourceRequirements).
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                     uncertain:
-                      description: Set it where the role may not describe the database exactly.
+                      description: Set this if the role may not describe the database exactly.
                       type: object
                       required:
                       - as
                       - because
                       properties:
                         as:
-                          description: "`BestCase`: the database may survive less, so a yes is unknown. `WorstCase`: it may survive more, so a no is unknown. `Guess`: both are unknown."
+                          description: "`BestCase`: the database may be less safe than described, so a yes becomes unknown. `WorstCase`: it may be safer, so a no becomes unknown. `Guess`: both become unknown."
                           type: string
                           enum:
                           - BestCase
                           - WorstCase
                           - Guess
                         because:
-                          description: What is not known. Answers give it as the cause.
+                          description: What is uncertain. Unknown results quote this text as their cause.
                           type: string
                           minLength: 1
                           maxLength: 512
                     reports:
-                      description: How DataReports about the members count. Default `IfPresent`.
+                      description: "How Holdfast uses DataReports. `IfPresent` (default): a fresh report replaces the role's replica groups, quorum and `uncertain`. `Required`: in addition, no running member may be evicted without a fresh report. `Additional`: both the role and the report must allow a disruption."
                       type: string
                       enum:
                       - IfPresent
                       - Required
                       - Additional
                     enforcement:
-                      description: "`Warn`: this role refuses nothing, although the policy is enforced. Default: as the policy."
+                      description: "With `Warn`, this role refuses nothing, even if the policy has `Enforce`. Default: the policy's `enforcement`."
                       type: string
                       enum:
                       - Warn
                       - Enforce
                     converge:
-                      description: "Deprecated: the old name of `dataLocality`. It counts where `dataLocality` is not set."
+                      description: "Deprecated: the old name of `dataLocality`. Ignored if `dataLocality` is set."
                       type: object
                       properties:
                         mode:
-                          description: "`Required` refuses other nodes, `Preferred` scores them down, `Off` does not look."
+                          description: '`Required` refuses nodes without a current copy. `Preferred` gives them a lower score. `Off` ignores copies.'
                           type: string
                           enum:
                           - Required
@@ -834,23 +834,23 @@ spec:
                           - "Off"
                           default: Preferred
                         weight:
-                          description: "How much locality weighs in the score when it is preferred, in percent."
+                          description: "With `Preferred`: how strongly a local copy raises a node's score, in percent."
                           type: integer
                           format: int32
                           minimum: 0
                           maximum: 100
                           default: 50
               expose:
-                description: "Tell the containers of a StatefulSet where they run: the environment variables `HOLDFAST_NODE`, `HOLDFAST_ZONE` and so on, one for each of `domains`."
+                description: "Tells a StatefulSet's containers where they run, in one environment variable per domain, such as `HOLDFAST_NODE` and `HOLDFAST_ZONE`."
                 type: boolean
                 default: false
               operators:
-                description: "The service accounts of the database's operator. Under `Enforce` their deletions of members are guarded like restarts, and they may stop one StatefulSet while others run. Name only an operator that keeps the claims when it scales to 0, or one that Holdfast knows."
+                description: "The service accounts of the database's operator. Under `Enforce`, Holdfast checks their pod deletions as it checks rolling updates, and lets them scale one StatefulSet to 0 while others run. List an operator only if Holdfast knows it, or if it keeps the PersistentVolumeClaims (PVCs) at 0 replicas."
                 type: array
                 maxItems: 8
                 x-kubernetes-list-type: atomic
                 items:
-                  description: The service account that an operator runs as.
+                  description: "The service account of the database's operator. Under `Enforce`, Holdfast checks whether this account may safely delete a database pod."
                   type: object
                   required:
                   - name
@@ -859,39 +859,39 @@ spec:
                     message: a policy may not name an account of kube-system
                   properties:
                     namespace:
-                      description: "Its namespace; not `kube-system`. Default: the policy's."
+                      description: "The account's namespace, which must not be `kube-system`. Default: the policy's namespace."
                       type: string
                       minLength: 1
                       maxLength: 63
                       pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?)$"
                     name:
-                      description: Its name.
+                      description: The account's name.
                       type: string
                       minLength: 1
                       maxLength: 253
                       pattern: "^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$"
               routing:
-                description: "Keep labels on the members that say what their DataReport says, so that Services can select the leader, the current members or a shard. Default `false`."
+                description: "Labels the members according to their DataReport, so that Services can select the leader, the in-sync members or a shard. Default `false`."
                 type: boolean
               moveBack:
-                description: "Let Holdfast evict members, one at a time, whose next pod improves a failing goal, for example after a zone was lost. `moveBack: {}` switches it on. It needs `Enforce`. Without this field no member is moved."
+                description: "Set `moveBack: {}` to let Holdfast evict members, one at a time, if a new node would improve a failing goal, for example after a zone outage. Needs `Enforce`. Off by default."
                 type: object
                 properties:
                   after:
-                    description: "How long the nodes that a member may get must have been Ready, uncordoned and without a taint that keeps it away; for example `30s`, `5m`."
+                    description: "How long the target nodes must have been Ready, uncordoned and free of taints that exclude the member, for example `30s`."
                     type: string
                     maxLength: 2048
                     pattern: "^(([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?)$"
                     default: 5m
                   maxPerHour:
-                    description: The most moves of this policy's members in any 60 minutes.
+                    description: The maximum number of moves for this policy in any 60 minutes.
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 120
                     default: 12
           status:
-            description: "What Holdfast found: whether the data survives, and what it does not know."
+            description: Whether the database currently tolerates the failures that its policy names (its goals).
             type: object
             properties:
               observedGeneration:
@@ -900,30 +900,30 @@ spec:
                 format: int64
                 default: 0
               checkedAt:
-                description: "When the state was last judged, RFC 3339. While Holdfast runs this is a few minutes ago at most."
+                description: "When Holdfast last evaluated the policy, RFC 3339. At most a few minutes ago while Holdfast runs."
                 type: string
                 maxLength: 64
               state:
-                description: "The worst result of all goals of all roles, as of now."
+                description: The worst current result among all goals. `hold` means that every goal is met.
                 type: string
                 enum:
                 - hold
                 - fail
                 - unknown
               safe:
-                description: "Whether all goals hold now, for people: `yes`, `NO` or `unknown`."
+                description: "Whether all goals are met, for display: `yes`, `NO` or `unknown`."
                 type: string
                 maxLength: 32
               why:
-                description: "Why, for people: what the data survives, or the failure that it does not survive."
+                description: "For display: what the data survives, or a failure that it would not survive."
                 type: string
                 maxLength: 2048
               members:
-                description: "How many members there are, of how many expected, for people: `6/6`."
+                description: "Existing and expected members, for display: `6/6`."
                 type: string
                 maxLength: 32
               ready:
-                description: "How many members are ready, of how many expected, for people: `4/6`."
+                description: "Ready and expected members, for display: `4/6`."
                 type: string
                 maxLength: 32
               roles:
@@ -934,7 +934,7 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
                 items:
-                  description: What is known of one role.
+                  description: The current results for one entry of `spec.roles`.
                   type: object
                   required:
                   - name
@@ -945,27 +945,27 @@ spec:
                       minLength: 1
                       maxLength: 63
                     matched:
-                      description: Members that match the role.
+                      description: How many members have this role.
                       type: integer
                       format: int32
                       default: 0
                     expected:
-                      description: "Members that there should be, where it is known."
+                      description: "How many members the role should have, if known."
                       type: integer
                       format: int32
                     ready:
-                      description: "Members that are Ready, on a node that is Ready, and not terminating."
+                      description: "How many members are Ready, on a Ready node, and not terminating."
                       type: integer
                       format: int32
                     goals:
-                      description: "The goals, by their position in `survive`."
+                      description: The result for each entry of `survive`.
                       type: array
                       maxItems: 16
                       x-kubernetes-list-type: map
                       x-kubernetes-list-map-keys:
                       - index
                       items:
-                        description: Whether one goal holds.
+                        description: Whether the database tolerates the failure in one entry of `survive`.
                         type: object
                         required:
                         - index
@@ -975,24 +975,24 @@ spec:
                             type: integer
                             format: int32
                           now:
-                            description: With what is down now counted as failed.
+                            description: The current result. Members that are already down count as failed.
                             type: object
                             required:
                             - result
                             properties:
                               result:
-                                description: Whether it holds.
+                                description: "`hold`: the goal is met. `fail`: it is not. `unknown`: a deciding fact is missing."
                                 type: string
                                 enum:
                                 - hold
                                 - fail
                                 - unknown
                               margin:
-                                description: Units to spare under the worst failure; negative when some are missing.
+                                description: "The units (usually members) left after the worst failure, minus the units needed. Negative if too few are left."
                                 type: integer
                                 format: int32
                               breakingFailure:
-                                description: "A smallest failure under which the goal is lost, for example `zone/a`; empty when the goal is lost already."
+                                description: "A smallest failure that violates the goal, for example `zone/a`. Empty if the goal is violated without any further failure."
                                 type: array
                                 maxItems: 64
                                 x-kubernetes-list-type: atomic
@@ -1001,12 +1001,12 @@ spec:
                                   type: string
                                   maxLength: 2048
                               lost:
-                                description: Which of the goal's `keep` that failure loses.
+                                description: The entries of the goal's `keep` that `breakingFailure` violates.
                                 type: array
                                 maxItems: 4
                                 x-kubernetes-list-type: atomic
                                 items:
-                                  description: What must be kept through the failure.
+                                  description: What must survive the failure.
                                   type: string
                                   enum:
                                   - Read
@@ -1014,7 +1014,7 @@ spec:
                                   - Data
                                   - Acked
                               reported:
-                                description: "Why it fails, in the database's words. Only if a group of a report fails."
+                                description: "Why the goal fails, according to a DataReport. Only if a reported replica group fails."
                                 type: array
                                 maxItems: 8
                                 x-kubernetes-list-type: atomic
@@ -1063,7 +1063,7 @@ spec:
                                 maxItems: 4
                                 x-kubernetes-list-type: atomic
                                 items:
-                                  description: What must be kept through the failure.
+                                  description: What must survive the failure.
                                   type: string
                                   enum:
                                   - Read
@@ -1071,26 +1071,26 @@ spec:
                                   - Data
                                   - Acked
                     exposure:
-                      description: How exposed the data is with no further failure.
+                      description: How much of the data is available now.
                       type: object
                       properties:
                         failing:
-                          description: Percentage of the replica groups that are below what they need.
+                          description: Percentage of replica groups without a quorum.
                           type: integer
                           format: int32
                           default: 0
                         tight:
-                          description: Percentage of the replica groups with nothing to spare.
+                          description: Percentage of replica groups in which no further member may fail.
                           type: integer
                           format: int32
                           default: 0
                         safe:
-                          description: Percentage of the replica groups with units to spare.
+                          description: Percentage of replica groups with more than their quorum.
                           type: integer
                           format: int32
                           default: 0
                         unknown:
-                          description: Percentage of the replica groups of which that is unknown.
+                          description: Percentage of replica groups whose state is unknown.
                           type: integer
                           format: int32
                           default: 0
@@ -1109,19 +1109,19 @@ spec:
                           - fail
                           - unknown
                         nodesToLoseRead:
-                          description: The least number of nodes whose loss loses reads.
+                          description: The fewest node failures that would stop reads.
                           type: integer
                           format: int32
                         nodesToLoseWrite:
-                          description: The least number of nodes whose loss loses writes.
+                          description: The fewest node failures that would stop writes.
                           type: integer
                           format: int32
                         nodesToLoseData:
-                          description: The least number of nodes whose loss loses data.
+                          description: The fewest node failures that would lose data.
                           type: integer
                           format: int32
                     unknown:
-                      description: "Inputs that are unknown and keep an answer open, for example `node/n1: no zone`."
+                      description: "Missing facts that make a result unknown, for example `node/n1: no zone`."
                       type: array
                       maxItems: 64
                       x-kubernetes-list-type: atomic
@@ -1130,35 +1130,35 @@ spec:
                         type: string
                         maxLength: 2048
                     evidence:
-                      description: What the replica groups were taken from.
+                      description: '`Reported` if fresh DataReports describe all replica groups. `Declared` if some groups come from the policy.'
                       type: string
                       enum:
                       - Declared
                       - Reported
                     reports:
-                      description: The DataReports that name a member; those that are not fresh first.
+                      description: The DataReports about the role's members. Reports that are not fresh come first.
                       type: array
                       maxItems: 16
                       x-kubernetes-list-type: map
                       x-kubernetes-list-map-keys:
                       - name
                       items:
-                        description: One DataReport.
+                        description: "The state of one DataReport, in which the database describes its own replication."
                         type: object
                         required:
                         - name
                         properties:
                           name:
-                            description: Its name.
+                            description: The report's name.
                             type: string
                             minLength: 1
                             maxLength: 253
                           observedAt:
-                            description: Its `observedAt` at the time of `checkedAt`. A renewal alone is not written here.
+                            description: The report's `observedAt` as of `checkedAt`. Renewing the report does not by itself update this field.
                             type: string
                             maxLength: 64
                           fault:
-                            description: Why it gives no yes. Absent while it is fresh.
+                            description: Why the report cannot confirm that the data is safe. Absent while the report is fresh.
                             type: string
                             maxLength: 2048
                           unseen:
@@ -1167,18 +1167,18 @@ spec:
                             maxItems: 8
                             x-kubernetes-list-type: atomic
                             items:
-                              description: One such thing.
+                              description: One fact.
                               type: string
                               maxLength: 2048
               conditions:
-                description: Conditions in the Kubernetes form.
+                description: Standard Kubernetes conditions.
                 type: array
                 maxItems: 32
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - type
                 items:
-                  description: One condition (meta/v1 Condition).
+                  description: A standard Kubernetes condition (meta/v1 Condition).
                   type: object
                   required:
                   - type
@@ -1193,7 +1193,7 @@ spec:
                       minLength: 1
                       maxLength: 316
                     status:
-                      description: Whether it is so.
+                      description: Whether the condition applies.
                       type: string
                       enum:
                       - "True"
@@ -1218,14 +1218,14 @@ spec:
                       type: string
                       maxLength: 32768
               newMembers:
-                description: "Members that a scale-up added and that were never Ready. They hold no data, and do not count yet. A member that is not listed may be new all the same."
+                description: "Members that a scale-up added and that were never Ready. They have no data yet, so Holdfast does not count them. The list may be incomplete."
                 type: array
                 maxItems: 256
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - name
                 items:
-                  description: A member that a scale-up added.
+                  description: "A member (database pod) that a scale-up added and that was never Ready. It has no data yet, so it does not count as failed."
                   type: object
                   required:
                   - name
@@ -1236,7 +1236,7 @@ spec:
                       minLength: 1
                       maxLength: 253
                     uid:
-                      description: The uid of its first pod. Absent until there is one.
+                      description: "The uid of its first pod, once that pod exists."
                       type: string
                       maxLength: 64
               moveBack:
@@ -1244,12 +1244,12 @@ spec:
                 type: object
                 properties:
                   moves:
-                    description: "Those of the last hour, and the last one; the oldest first."
+                    description: "The moves of the last hour, oldest first. The latest move is always listed."
                     type: array
                     maxItems: 120
                     x-kubernetes-list-type: atomic
                     items:
-                      description: One move.
+                      description: One eviction that `spec.moveBack` caused.
                       type: object
                       required:
                       - pod
@@ -1263,11 +1263,11 @@ spec:
                           minLength: 1
                           maxLength: 253
                         uid:
-                          description: Its uid.
+                          description: The evicted pod's uid.
                           type: string
                           maxLength: 64
                         from:
-                          description: The node that it left.
+                          description: The node that the pod left.
                           type: string
                           minLength: 1
                           maxLength: 253
@@ -1282,10 +1282,10 @@ spec:
                           format: int64
                           default: 0
                         gained:
-                          description: Whether its next pod improved a goal. Absent until all members are back.
+                          description: Whether the replacement pod's placement improved a goal. Absent until all members are back.
                           type: boolean
                   misses:
-                    description: "How many moves gained nothing since the goals last held or the spec changed. After three, no member is moved."
+                    description: "How many moves improved no goal since all goals were last met or the spec changed. After three, Holdfast stops moving members."
                     type: integer
                     format: int32
                     default: 0

@@ -52,7 +52,7 @@ spec:
                 type: string
                 maxLength: 253
           spec:
-            description: What a database said about itself at one time.
+            description: The database's own view of its replication at one moment.
             type: object
             required:
             - observedAt
@@ -62,27 +62,27 @@ spec:
               message: "a report needs groups, or a failure that says why it has none"
             properties:
               observedAt:
-                description: "When the writer began to ask the database, in the format of RFC 3339. The report is stale 90 seconds later."
+                description: "When the report's writer began to query the database, RFC 3339. The report is stale 90 seconds later."
                 type: string
                 maxLength: 40
                 pattern: "^([0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.[0-9]{1,9})?(Z|[-+][0-9]{2}:[0-9]{2}))$"
               database:
-                description: "The software, as people call it, for example `Kafka`."
+                description: "The database product, for example `Kafka`."
                 type: string
                 minLength: 1
                 maxLength: 320
               failure:
-                description: "Why the database could not be asked the last time. Leave the other fields as they were. The report can then still refuse, but not allow."
+                description: "Why the last query of the database failed. Leave the other fields unchanged. The report can then still block a disruption, but not allow one."
                 type: string
                 minLength: 1
                 maxLength: 512
               databaseFailedAt:
-                description: "With `failure`: when the database itself was last the cause, because it has stopped answering or its replies cannot be judged. For 90 seconds from then, no answer is a yes. Leave it out for a fault of the login, of TLS or of other settings."
+                description: "With `failure`: when a query last failed because the database stopped responding or sent unusable replies. For the next 90 seconds, Holdfast never calls the database safe. Omit it if the login, TLS or another setting is at fault."
                 type: string
                 maxLength: 40
                 pattern: "^([0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.[0-9]{1,9})?(Z|[-+][0-9]{2}:[0-9]{2}))$"
               members:
-                description: "Every pod of the database, also one that is down or holds no data."
+                description: "Every pod of the database, even if it is down or stores no data."
                 type: array
                 minItems: 1
                 maxItems: 1000
@@ -90,7 +90,7 @@ spec:
                 x-kubernetes-list-map-keys:
                 - pod
                 items:
-                  description: One pod of the database.
+                  description: The state of one pod of the database. It applies in all of the pod's replica groups.
                   type: object
                   required:
                   - pod
@@ -104,71 +104,71 @@ spec:
                       maxLength: 253
                       pattern: "^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$"
                     uid:
-                      description: The pod's `metadata.uid`. The report does not vouch for a later pod of that name.
+                      description: The pod's `metadata.uid`. The report does not confirm that a replacement pod is current.
                       type: string
                       minLength: 1
                       maxLength: 64
                     current:
-                      description: "Whether it has caught up. If not, it is behind in all its groups: it holds no safe copy and acknowledges no write. It keeps its vote."
+                      description: "Whether the member has caught up. If `false`, it still votes, but it has no safe replica and acknowledges no write in any group."
                       type: boolean
                     silent:
-                      description: "Whether it does not answer. It is then behind, and gives no vote either. Default `false`."
+                      description: "Whether the member fails to respond. It then counts as behind, and has no vote. Default `false`."
                       type: boolean
                     leader:
-                      description: "Whether it takes the writes, or leads the election. Default `false`."
+                      description: Whether the member is the primary or the elected leader. Default `false`.
                       type: boolean
                     votes:
-                      description: Its votes. With 0 it also serves no read or write of a group. Default 1.
+                      description: The member's votes. A member with 0 votes also serves no reads or writes. Default 1.
                       type: integer
                       format: int32
                       minimum: 0
                       maximum: 1000
                     electable:
-                      description: "Whether it leads, or can take over by itself. A group works only while such a member is up and current. Default `true`."
+                      description: "Whether the member is the leader, or can take over automatically. A group works only while an electable member is up and current. Default `true`."
                       type: boolean
                     witness:
-                      description: "Whether it votes and holds no data, as an arbiter does. Default `false`."
+                      description: "Whether the member votes but stores no data, like an arbiter. Default `false`."
                       type: boolean
                     group:
-                      description: "The shard or replica set that it serves, for the label that Services select."
+                      description: "The member's shard or replica set. With `routing: true` in the policy, it becomes a pod label for Services."
                       type: string
                       minLength: 1
                       maxLength: 63
                       pattern: "^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)$"
                     because:
-                      description: "What is special about it, to follow its name in a sentence: `is 53 MB behind`."
+                      description: "Explains the member's state. Messages print it after the pod's name: `is 53 MB behind`."
                       type: string
                       minLength: 1
                       maxLength: 512
               groups:
-                description: All replica groups of these members. They replace the groups of a policy. A member that is in no group holds no data.
+                description: All replica groups of these members. They replace the groups that the policy declares. A member in no group counts as having no data.
                 type: array
                 maxItems: 2000
                 x-kubernetes-list-type: atomic
                 items:
-                  description: "Members that hold the same data, or that vote together."
+                  description: "A replica group: members that store the same data or vote together, such as the replicas of one Kafka partition."
                   type: object
                   required:
                   - name
                   properties:
                     name:
-                      description: "An example in the database's words: `topic orders`, `keyspace shop`."
+                      description: "The database's name for the group, or for one example of `count` groups: `topic orders`."
                       type: string
                       minLength: 1
                       maxLength: 320
                     count:
-                      description: How many equal groups it stands for. Default 1.
+                      description: How many identical groups this entry represents. Default 1.
                       type: integer
                       format: int32
                       minimum: 1
                       maximum: 2147483647
                     role:
-                      description: "The role of a policy that it belongs to, where a pod has several: `controllers`. It counts for the roles of its members if they have no role of this name."
+                      description: "If the pods have several policy roles: this group's role, such as `controllers`. If no role has this name, the group counts for the roles that its members have."
                       type: string
                       minLength: 1
                       maxLength: 63
                     members:
-                      description: The pods in it.
+                      description: The pods in the group.
                       type: array
                       maxItems: 1000
                       x-kubernetes-list-type: set
@@ -177,7 +177,7 @@ spec:
                         type: string
                         maxLength: 2048
                     behind:
-                      description: Those of its members that are not current in this group.
+                      description: The members that lag in this group.
                       type: array
                       maxItems: 1000
                       x-kubernetes-list-type: set
@@ -186,7 +186,7 @@ spec:
                         type: string
                         maxLength: 2048
                     withoutPod:
-                      description: "Members that the database counts and that have no pod here. Each has one vote and one copy. They are down, except as many as the policy declares `external`."
+                      description: "Members that the database counts, but that have no pod here. Each has one vote and one replica. They count as down, except as many as the policy's `replication.external`."
                       type: array
                       maxItems: 1000
                       x-kubernetes-list-type: set
@@ -195,65 +195,65 @@ spec:
                         type: string
                         maxLength: 2048
                     lacks:
-                      description: "Copies that it should have besides, such as unassigned shards or dead drives."
+                      description: "The number of missing replicas, such as unassigned shards or dead drives."
                       type: integer
                       format: int32
                       minimum: 0
                       maximum: 1000
                     copies:
-                      description: "For members that hold more than one copy or drive of it: how many."
+                      description: The number of replicas or drives of each member that has more than one.
                       type: object
                       maxProperties: 1000
                       additionalProperties:
-                        description: The copies of this member.
+                        description: The replicas of this member.
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 1000
                     read:
-                      description: "Current copies that a read needs. Without it, the policy's `quorum.read`."
+                      description: "Current replicas that a read needs. Default: the policy's `quorum.read`."
                       type: integer
                       format: int32
                       minimum: 1
                       maximum: 1000
                     write:
-                      description: "Current copies that a write needs. Without it, the policy's `quorum.write`."
+                      description: "Current replicas that a write needs. Default: the policy's `quorum.write`."
                       type: integer
                       format: int32
                       minimum: 1
                       maximum: 1000
                     quorum:
-                      description: "Votes that reads and writes need besides. Default 0: it has no election by votes."
+                      description: "Votes that reads and writes also need. Default 0: the group does not vote."
                       type: integer
                       format: int32
                       minimum: 0
                       maximum: 1000
                     data:
-                      description: "Copies that must live for the data to live: the data units of an erasure code. 0 for a group that holds no data and only decides who serves. Default 1."
+                      description: "Replicas that must survive to keep the data, such as an erasure code's data units. Use 0 for a group that only elects and stores no data. Default 1."
                       type: integer
                       format: int32
                       minimum: 0
                       maximum: 1000
                     acked:
-                      description: "Copies that every acknowledged write is on. Default: what a write needs."
+                      description: "Replicas that store every acknowledged write. Default: as many as a write needs."
                       type: integer
                       format: int32
                       minimum: 1
                       maximum: 1000
                     inMemory:
-                      description: "Whether its copies are in memory, and go with their pods whatever volumes these have. Default `false`."
+                      description: "Whether the replicas are in memory, and so are lost with their pods despite any volumes. Default `false`."
                       type: boolean
                     guardOnly:
-                      description: "Whether only evictions, restarts and scale-downs must keep it. Goals leave it out: clients work without it, as without a quorum of Sentinels. Default `false`."
+                      description: "Set this if clients work without the group, as without a quorum of Redis Sentinels. Goals then ignore the group, but evictions, restarts and scale-downs must still preserve it. Default `false`."
                       type: boolean
                     choose:
-                      description: "Makes it a rule: any so many of its members may hold a piece of data."
+                      description: "Describes many groups at once. With `choose: 3`, any three of `members` may form a group."
                       type: integer
                       format: int32
                       minimum: 1
                       maximum: 1000
                     racks:
-                      description: "With `choose`: the rack of every member. The copies are in as many racks as possible."
+                      description: "With `choose`: each member's rack. Each group spans as many racks as possible."
                       type: object
                       maxProperties: 2000
                       additionalProperties:
@@ -261,18 +261,18 @@ spec:
                         type: string
                         maxLength: 2048
                     perRack:
-                      description: "With `racks`: at most so many copies are in one rack, and any rack may be left out."
+                      description: "With `racks`: the most replicas in one rack. A group then need not use every rack."
                       type: integer
                       format: int32
                       minimum: 1
                       maximum: 1000
                     because:
-                      description: "What is special about it, as a clause: `the cluster is paused`."
+                      description: "A clause that explains the group's state: `the cluster is paused`."
                       type: string
                       minLength: 1
                       maxLength: 512
               unseen:
-                description: What matters for the data and what the database does not reveal. Answers repeat it.
+                description: "Facts that affect safety, but that the database does not reveal. Holdfast quotes them in its results."
                 type: array
                 maxItems: 8
                 x-kubernetes-list-type: atomic

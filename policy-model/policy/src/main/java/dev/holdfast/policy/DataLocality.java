@@ -5,12 +5,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Whether members run where a current copy is. */
-@Doc("Whether members run where a current copy of every data volume is.")
+@Doc(
+        "Whether each member (database pod) should run on a node that stores a current copy of all"
+                + " its data volumes, so that it uses local disks.")
 public record DataLocality(
-        @Doc("`Required` refuses other nodes, `Preferred` scores them down, `Off` does not look.")
+        @Doc(
+                        "`Required` refuses nodes without a current copy. `Preferred` gives them a"
+                                + " lower score. `Off` ignores copies.")
                 @Schema.Default("\"Preferred\"")
                 Mode mode,
-        @Doc("How much locality weighs in the score when it is preferred, in percent.")
+        @Doc("With `Preferred`: how strongly a local copy raises a node's score, in percent.")
                 @Schema.Default("50")
                 @Schema.Range(min = 0, max = 100)
                 int weight) {

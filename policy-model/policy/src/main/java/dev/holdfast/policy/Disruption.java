@@ -1,15 +1,18 @@
 package dev.holdfast.policy;
 
 /** What must hold after a voluntary eviction. */
-@Doc("What must hold after a voluntary eviction.")
+@Doc("When a member (database pod) may be evicted, for example by a drain.")
 public record Disruption(
         @Doc(
-                        "`Quorum`: every replica group can still be read and written. `Survive`: every goal still holds as well.")
+                        "`Quorum`: all data must stay readable and writable without the member."
+                                + " `Survive`: the database must also still tolerate every failure"
+                                + " in `survive`.")
                 @Schema.Default("\"Quorum\"")
                 Keep keep,
         @Doc(
-                        "How long a member counts as not yet back after it turned Ready, for databases whose readiness does"
-                                + " not mean caught up; for example `30s`, `5m`.")
+                        "For databases that are Ready before they have resynced. After a member"
+                                + " turns Ready, eviction checks count it as down for this long,"
+                                + " for example `5m`.")
                 @Schema.Default("\"0s\"")
                 @Schema.Matches(Durations.PATTERN)
                 String settle) {

@@ -3,25 +3,30 @@ package dev.holdfast.policy;
 import java.util.List;
 
 /** A kind of failure domain: every value of one node label. */
-@Doc("A kind of failure domain: every value of one node label is one domain.")
+@Doc(
+        "A failure domain: a level at which nodes fail together, such as zone or rack. Nodes with"
+                + " the same value of the label `key` fail together.")
 public record Domain(
         @Doc("The name that `survive`, `spread`, `rack` and `within` use.")
                 @Schema.Required
                 @Schema.Matches("[a-z]([-a-z0-9]{0,30}[a-z0-9])?")
                 String name,
         @Doc(
-                        "The node label whose values are the domains. Not read for `node`, which is the Node object itself.")
+                        "The node label, such as `topology.kubernetes.io/zone`. Ignored for the"
+                                + " domain `node`.")
                 @Schema.Required
                 @Schema.Size(min = 1, max = 317)
                 String key,
         @Doc(
-                        "What a node without the label is: `Deny` refuses it and leaves its domain unknown; `Alone` makes it a"
-                                + " domain of its own.")
+                        "How to treat a node without the label. `Deny` refuses the node, and"
+                                + " treats its location as unknown. `Alone` assumes that the node"
+                                + " fails independently.")
                 @Schema.Default("\"Deny\"")
                 OnMissing onMissing,
         @Doc(
-                        "The values that there should be, for clusters with a node autoscaler. A member waits for a"
-                                + " listed value without a node as it does for a full one. Nodes with other values stay"
+                        "For clusters with a node autoscaler: the expected label values, such as"
+                                + " all zones. A pending member waits for a listed zone without"
+                                + " nodes, as it does for a full zone. Unlisted zones stay"
                                 + " allowed. Only for the first domain, and not for `node`.")
                 @Schema.Size(max = 16)
                 @Schema.Distinct
@@ -49,7 +54,7 @@ public record Domain(
     }
 
     /** What a node without the label is. */
-    @Doc("What a node without the label is.")
+    @Doc("How to treat a node without the label.")
     public enum OnMissing {
         Deny,
         Alone

@@ -8,28 +8,32 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** One simultaneous failure that must be survived, and what must be kept through it. */
-@Doc("One simultaneous failure that must be survived, and what must be kept through it.")
+@Doc("A goal: a failure that the database must tolerate, and what must still work afterwards.")
 public record Goal(
         @Doc(
-                        "How many values of each domain fail at once: `{zone: 1, node: 1}` is a zone and one more node.")
+                        "What fails at the same time. `{zone: 1, node: 1}` means any one zone plus"
+                                + " any one other node.")
                 @Schema.Required
                 @Schema.Each("How many values of this domain fail.")
                 @Schema.Size(min = 1, max = 4)
                 @Schema.Range(min = 1, max = 16)
                 Map<String, Integer> lose,
         @Doc(
-                        "What must be kept: `Read`, `Write`, `Data` (some copy of everything lives), `Acked` (no acknowledged"
-                                + " write is lost). Default Read and Write.")
+                        "What must survive the failure. `Read`, `Write`: all data can be read, or"
+                                + " written. `Data`: all data still exists. `Acked`: no"
+                                + " acknowledged write is lost. Default `[Read, Write]`.")
                 @Schema.Size(max = 4)
                 @Schema.Distinct
                 List<Operation> keep,
         @Doc(
-                        "`Now`: with everything where it is. `Failover`: members may restart where their volume has a copy."
-                                + " Default `Now`, and `Failover` where the factor is 1.")
+                        "`Now` counts only the members that are still up after the failure."
+                                + " `Failover` also counts members that could restart elsewhere"
+                                + " with their volumes. Default `Now`, or `Failover` if"
+                                + " `replication.factor` is 1.")
                 Optional<After> after,
         @Doc(
-                        "`true` accepts the goal although no placement can hold it. It is judged and reported like any"
-                                + " other.")
+                        "`true` accepts the policy even if no placement can meet this goal."
+                                + " Holdfast still checks and reports the goal.")
                 Optional<Boolean> mayFail) {
 
     public Goal {
@@ -83,7 +87,7 @@ public record Goal(
     }
 
     /** What must be kept. */
-    @Doc("What must be kept through the failure.")
+    @Doc("What must survive the failure.")
     public enum Operation {
         Read,
         Write,
@@ -92,7 +96,7 @@ public record Goal(
     }
 
     /** When it is judged. */
-    @Doc("When it is judged.")
+    @Doc("Whether the goal is checked before or after a failover.")
     public enum After {
         Now,
         Failover

@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
  * A Kubernetes label selector (meta/v1 LabelSelector): all labels and all expressions must match;
  * empty matches everything.
  */
-@Doc("A Kubernetes label selector: all `matchLabels` and all `matchExpressions` must hold.")
+@Doc("A Kubernetes label selector. A pod must match all `matchLabels` and all `matchExpressions`.")
 public record LabelSelector(
-        @Doc("Labels that must be there with exactly these values.")
+        @Doc("Labels that the pod must have, with these values.")
                 @Schema.Each("The value that the label must have.")
                 @Schema.Size(max = 64)
                 Map<String, String> matchLabels,
-        @Doc("Requirements on labels, all of which must hold.") @Schema.Size(max = 64)
+        @Doc("Requirements that the pod's labels must all meet.") @Schema.Size(max = 64)
                 List<Requirement> matchExpressions) {
 
     /** Matches everything. */

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Map;
 
 /** What differs for this role in the pods of one StatefulSet. */
-@Doc("What differs for this role in the pods of one StatefulSet.")
+@Doc(
+        "Changes that Holdfast makes to this role's pods at their creation, so that one"
+                + " StatefulSet can run several roles.")
 public record Overrides(
         @Doc("Labels to add to the role's pods.")
                 @Schema.Each("The label's value.")
@@ -14,7 +16,7 @@ public record Overrides(
                 @Schema.Each("The annotation's value.")
                 @Schema.Size(max = 32)
                 Map<String, String> annotations,
-        @Doc("What differs in the containers, by container name.")
+        @Doc("Changes to containers, by container name.")
                 @Schema.Size(max = 16)
                 @Schema.MapKey("name")
                 List<Container> containers) {

@@ -5,7 +5,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What a DataPlacementPolicy asks for. All defaults are filled in by the constructor. */
-@Doc("Which pods hold data, how that data is replicated, and which failures it must survive.")
+@Doc(
+        "Which pods form the database (its members), how they replicate data, and which failures"
+                + " the database must tolerate (its goals).")
 @Schema.Rule(
         value =
                 "self.roles.all(r, !has(r.survive) || r.survive.all(g, g.lose.all(d, d == 'node' ||"
@@ -35,50 +37,59 @@ import java.util.stream.Stream;
                 "volume.within names a domain that domains does not declare. Write node or a name from domains. Without domains, write node or zone")
 public record PolicySpec(
         @Doc(
-                        "`Warn` scores nodes, warns and records, and refuses nothing. `Enforce` also refuses placements,"
-                                + " bindings, preemptions and evictions that would break a goal.")
+                        "`Warn` prefers safe nodes and reports violations, but refuses nothing."
+                                + " `Enforce` also refuses placements, bindings, preemptions and"
+                                + " evictions that would violate a goal.")
                 @Schema.Default("\"Warn\"")
                 Enforcement enforcement,
         @Doc(
-                        "How long a member may stay pending for a better node under `Enforce`: a duration, or `Unlimited`. After"
-                                + " that time it gets the best node that kube-scheduler offers. A node that is NotReady for longer"
-                                + " counts as lost.")
+                        "Under `Enforce`, how long a member may stay pending while it waits for a"
+                                + " safer node: a duration, or `Unlimited`. Afterwards it gets the"
+                                + " best available node. A node that is NotReady for longer than"
+                                + " this counts as lost.")
                 @Schema.Default("\"10m\"")
                 @Schema.Matches("Unlimited|" + Durations.PATTERN)
                 String maxWait,
-        @Doc("The pods of this namespace that this policy applies to.") @Schema.Required
+        @Doc("Selects the members among this namespace's pods.") @Schema.Required
                 LabelSelector selector,
         @Doc(
-                        "Failure domains, outermost first; a value is qualified by the outer ones. `node` is the Node object"
-                                + " and is always there, innermost. Without this field: zone"
-                                + " (`topology.kubernetes.io/zone`) and node.")
+                        "The levels at which nodes fail together, widest first. Racks with the"
+                                + " same name in different zones are different racks. `node` is"
+                                + " always the last level. Default: `zone`"
+                                + " (`topology.kubernetes.io/zone`) and `node`.")
                 @Schema.Size(max = 8)
                 @Schema.MapKey("name")
                 List<Domain> domains,
-        @Doc("Members with the same job. Roles may overlap: all rules hold.")
+        @Doc(
+                        "Sets of members that share rules. A member with several roles must meet"
+                                + " the rules of each.")
                 @Schema.Required
                 @Schema.Size(min = 1, max = 16)
                 @Schema.MapKey("name")
                 List<Role> roles,
         @Doc(
-                        "Tell the containers of a StatefulSet where they run: the environment variables `HOLDFAST_NODE`,"
-                                + " `HOLDFAST_ZONE` and so on, one for each of `domains`.")
+                        "Tells a StatefulSet's containers where they run, in one environment"
+                                + " variable per domain, such as `HOLDFAST_NODE` and"
+                                + " `HOLDFAST_ZONE`.")
                 @Schema.Default("false")
                 boolean expose,
         @Doc(
-                        "The service accounts of the database's operator. Under `Enforce` their deletions of members are"
-                                + " guarded like restarts, and they may stop one StatefulSet while others run. Name only"
-                                + " an operator that keeps the claims when it scales to 0, or one that Holdfast knows.")
+                        "The service accounts of the database's operator. Under `Enforce`,"
+                                + " Holdfast checks their pod deletions as it checks rolling"
+                                + " updates, and lets them scale one StatefulSet to 0 while others"
+                                + " run. List an operator only if Holdfast knows it, or if it"
+                                + " keeps the PersistentVolumeClaims (PVCs) at 0 replicas.")
                 @Schema.Size(max = 8)
                 List<ServiceAccount> operators,
         @Doc(
-                        "Keep labels on the members that say what their DataReport says, so that Services can select"
-                                + " the leader, the current members or a shard. Default `false`.")
+                        "Labels the members according to their DataReport, so that Services can"
+                                + " select the leader, the in-sync members or a shard. Default"
+                                + " `false`.")
                 Optional<Boolean> routing,
         @Doc(
-                        "Let Holdfast evict members, one at a time, whose next pod improves a failing goal, for"
-                                + " example after a zone was lost. `moveBack: {}` switches it on. It needs `Enforce`."
-                                + " Without this field no member is moved.")
+                        "Set `moveBack: {}` to let Holdfast evict members, one at a time, if a new"
+                                + " node would improve a failing goal, for example after a zone"
+                                + " outage. Needs `Enforce`. Off by default.")
                 Optional<MoveBack> moveBack) {
 
     private static final String UNLIMITED = "Unlimited";

@@ -3,19 +3,23 @@ package dev.holdfast.policy;
 import java.util.Optional;
 
 /** How many units a read and a write need. */
-@Doc("How many units a read and a write need: `One`, `Majority`, `All` or a number.")
+@Doc(
+        "How many units (usually members) of a replica group must be up for a read or a write:"
+                + " `One`, `Majority`, `All` or a number.")
 public record Quorum(
-        @Doc("Units that a read needs. Default `Majority`; with erasure coding the data units.")
+        @Doc("Units that a read needs. Default `Majority`, or `erasure.data` with erasure coding.")
                 @Schema.Words({Amount.Word.One, Amount.Word.Majority, Amount.Word.All})
                 @Schema.Range(min = 1, max = 1000)
                 Optional<Amount> read,
         @Doc(
-                        "Units that a write needs. Default `Majority`; with erasure coding the data units, and one more where"
-                                + " data and parity are equal.")
+                        "Units that a write needs. Default `Majority`. With erasure coding, the"
+                                + " default is `erasure.data`, plus one if `data` equals `parity`.")
                 @Schema.Words({Amount.Word.One, Amount.Word.Majority, Amount.Word.All})
                 @Schema.Range(min = 1, max = 1000)
                 Optional<Amount> write,
-        @Doc("Data units that must acknowledge a write, where votes alone do not say it.")
+        @Doc(
+                        "How many units with data must acknowledge a write. Set it if `write` also"
+                                + " counts votes without data, such as a witness's.")
                 @Schema.Default("1")
                 @Schema.Range(min = 1, max = 1000)
                 int acks) {

@@ -6,7 +6,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Who holds the same data, and the declared size of such a replica group, in units. */
-@Doc("Who holds the same data (a replica group), and how large such a group is.")
+@Doc(
+        "Which members store the same data, and so form a replica group. A group's size is counted"
+                + " in units. A unit is one vote or one replica of the data, usually one member.")
 @Schema.Rule(
         value =
                 "!has(self.by) || self.by != 'Labels' || (has(self.labels) && size(self.labels) > 0)",
@@ -28,44 +30,51 @@ import java.util.regex.Pattern;
 @Schema.Rule(value = "self.external < self.factor", message = "external must be less than factor")
 public record Replication(
         @Doc(
-                        "Who holds the same data. `Any`: the database chooses, so any `factor` members may hold a piece of data"
-                                + " (Cassandra, Kafka, Elasticsearch). `All`: all members of the role hold all data. `Labels`: members"
-                                + " with the same values of `labels`. `Pattern`: members with the same captures of `pattern` on the"
-                                + " name. `Annotation` is deprecated: the groups that `annotation` lists."
-                                + " Default: `All` where `erasure`, `witness`, `nonVoting`, `votes`, `unitsPerMember` or `external` is"
-                                + " set, else `Any`, which is right for every database that has just `factor` members, too.")
+                        "Which members form a group. `Any`: the database picks any `factor`"
+                                + " members for each piece of data (Cassandra, Kafka,"
+                                + " Elasticsearch). `All`: every member stores all data. `Labels`,"
+                                + " `Pattern`: see `labels` and `pattern`. `Annotation` is"
+                                + " deprecated. The default is `Any`, which also fits a database"
+                                + " with exactly `factor` members. It is `All` if you set"
+                                + " `erasure`, `witness`, `nonVoting`, `votes`, `unitsPerMember`"
+                                + " or `external`.")
                 Optional<By> by,
-        @Doc("The size of a replica group, in units. A member that is absent counts as failed.")
+        @Doc("The number of units in a complete replica group. A missing member counts as failed.")
                 @Schema.Required
                 @Schema.Range(min = 1, max = 1000)
                 int factor,
-        @Doc("Labels whose values together name the replica group, with `by: Labels`.")
+        @Doc(
+                        "With `by: Labels`: pods with the same values of these labels, such as a"
+                                + " shard label, form a group.")
                 @Schema.Each("A label's key.")
                 @Schema.Size(max = 8)
                 @Schema.Distinct
                 List<String> labels,
         @Doc(
-                        "Regular expression (RE2 syntax) on the pod's name. Its captures together name the replica group, with `by: Pattern`."
-                                + " Counts in braces (`a{3}`) must be small.")
+                        "With `by: Pattern`: a regular expression (RE2) for the pod's name. Pods"
+                                + " with the same captures form a group. Repeat counts, as in"
+                                + " `a{3}`, must be small.")
                 @Schema.Size(min = 1, max = 512)
                 Optional<String> pattern,
-        @Doc("The database's own rack, which limits the choices of `Any`.") Optional<Rack> rack,
+        @Doc("With `by: Any`: the racks over which the database spreads each group.")
+                Optional<Rack> rack,
         @Doc(
-                        "Units outside this cluster (other regions). They count as up, in domains of their own.")
+                        "Units outside this cluster, for example in other regions. Holdfast"
+                                + " assumes that they are up and fail independently.")
                 @Schema.Default("0")
                 @Schema.Range(min = 0, max = 999)
                 int external,
-        @Doc("Drives or copies that one member gives.")
+        @Doc("How many units one member provides, such as its drives.")
                 @Schema.Default("1")
                 @Schema.Range(min = 1, max = 1000)
                 int unitsPerMember,
-        @Doc("Members that vote and hold no data (arbiters).") Optional<LabelSelector> witness,
+        @Doc("Selects members that vote but store no data (arbiters).")
+                Optional<LabelSelector> witness,
         @Doc(
-                        "Members that hold data and neither vote nor acknowledge (MongoDB's non-voting members, Vitess rdonly, etcd"
-                                + " learners).")
+                        "Selects members that store data, but neither vote nor acknowledge writes"
+                                + " (MongoDB's non-voting members, Vitess rdonly, etcd learners).")
                 Optional<LabelSelector> nonVoting,
-        @Doc("Erasure coding: data lives while at least `data` units do.")
-                Optional<Erasure> erasure,
+        @Doc("Set this if the database uses erasure coding.") Optional<Erasure> erasure,
         @Doc(
                         "Deprecated: use `labels`. The pod annotation that lists the member's replica groups, comma separated, with"
                                 + " `by: Annotation`. At most "
@@ -73,7 +82,7 @@ public record Replication(
                                 + " groups; with more, the member's groups are unknown.")
                 @Schema.Size(min = 1, max = 317)
                 Optional<String> annotation,
-        @Doc("Deprecated: use `nonVoting`. The votes of a member, where they differ.")
+        @Doc("Deprecated: use `nonVoting`. For members with different numbers of votes.")
                 Optional<Votes> votes) {
     /** Every group of a member is judged when it is placed or evicted. */
     public static final int MOST_GROUPS = 128;
@@ -157,7 +166,7 @@ public record Replication(
     }
 
     /** Who holds the same data. */
-    @Doc("Who holds the same data.")
+    @Doc("Which members form a replica group.")
     public enum By {
         All,
         Labels,
@@ -167,22 +176,28 @@ public record Replication(
     }
 
     /** The database's own rack. */
-    @Doc("The database's own rack: the pod's `label`, else the node's value of `domain`.")
+    @Doc(
+            "For a rack-aware database, such as Cassandra: how Holdfast finds each member's rack."
+                    + " It reads the pod label `label`, or else uses the node's `domain`, such as"
+                    + " its zone.")
     public record Rack(
-            @Doc("The domain whose value is a member's rack when the label is absent.")
+            @Doc("The failure domain that serves as the rack if the pod has no rack label.")
                     @Schema.Default("\"zone\"")
                     @Schema.Size(min = 1, max = 32)
                     String domain,
             @Doc("The pod label with the member's rack.") @Schema.Size(min = 1, max = 317)
                     Optional<String> label,
             @Doc(
-                            "At most so many of a replica group in one rack (CockroachDB, TiKV, Kafka: factor / racks, rounded up; HDFS: 2)."
-                                    + " Without it Cassandra's walk: as many racks as there are, repeats in any.")
+                            "The most members of one replica group that the database puts in one"
+                                    + " rack. For CockroachDB, TiKV and Kafka, use `factor`"
+                                    + " divided by the number of racks, rounded up. For HDFS, use"
+                                    + " 2. By default, a group uses as many racks as possible and"
+                                    + " its remaining members may be in any rack, as in Cassandra.")
                     @Schema.Range(min = 1, max = 1000)
                     Optional<Integer> max) {}
 
     /** Votes from a label. */
-    @Doc("Votes from a label of the pod.")
+    @Doc("Deprecated: use `nonVoting`. Reads each member's number of votes from a pod label.")
     public record Votes(
             @Doc("The pod label whose value, an integer of 0 or more, is the member's votes.")
                     @Schema.Required
@@ -197,9 +212,11 @@ public record Replication(
     }
 
     /** Erasure coding: k data and m parity units. */
-    @Doc("Erasure coding.")
+    @Doc(
+            "For a database that splits its data into data and parity units, such as drives. With"
+                    + " `{data: 4, parity: 2}`, the data survives while any 4 of the 6 units do.")
     public record Erasure(
-            @Doc("Data units (k): this many must live.")
+            @Doc("Data units (k). This many units must survive.")
                     @Schema.Required
                     @Schema.Range(min = 1, max = 1000)
                     int data,

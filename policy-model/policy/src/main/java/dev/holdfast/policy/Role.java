@@ -10,7 +10,9 @@ import java.util.Set;
  * Members with the same job, how their data is replicated and what it must survive. Defaults are
  * filled in.
  */
-@Doc("Members with the same job: how their data is replicated, and which failures it must survive.")
+@Doc(
+        "A role is a set of members (database pods) that share rules, such as Kafka's brokers or"
+                + " its controllers.")
 @Schema.Rule(
         value =
                 "!has(self.quorum) || !has(self.quorum.read) || type(self.quorum.read) == string ||"
@@ -29,40 +31,50 @@ public record Role(
                 @Schema.Default("\"" + Role.DEFAULT_NAME + "\"")
                 @Schema.Matches("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
                 String name,
-        @Doc("Which of the policy's pods have this role; all, without this field.")
+        @Doc("Selects the role's members among the policy's pods. Default: all.")
                 Optional<LabelSelector> selector,
-        @Doc("Members by ordinal, for pods of one StatefulSet that no label tells apart.")
+        @Doc("Selects members by StatefulSet ordinal, if no label tells the roles apart.")
                 Optional<Members> members,
         @Doc(
-                        "Pods that choose a member's place before the member exists, such as a Job that first mounts its PVC. They are placed"
-                                + " as that member, and never counted. Without this field, these are CloudNativePG's Jobs, and pods with the label mon_canary.")
+                        "Selects helper pods that decide a future member's location, such as a Job"
+                                + " that first mounts its PVC. Holdfast places a helper like that"
+                                + " member, but never counts it. Default: CloudNativePG's Jobs,"
+                                + " and pods with the label `mon_canary`.")
                 Optional<LabelSelector> initializers,
-        @Doc("Who holds the same data, and how many copies there are meant to be.") @Schema.Required
+        @Doc("Which members store the same data, and how many replicas there should be.")
+                @Schema.Required
                 Replication replication,
         @Doc("How many units a read and a write need.") Quorum quorum,
         @Doc(
-                        "The failures that must be survived, each entry one simultaneous failure. Without this field: one node.")
+                        "The goals: failures that the database must tolerate. Each entry is"
+                                + " checked separately. Default: the loss of one node.")
                 @Schema.Size(max = 16)
                 List<Goal> survive,
-        @Doc("At most so many members of one replica group in one domain value.")
+        @Doc("Limits on the members per zone, rack or node.")
                 @Schema.Size(max = 16)
                 @Schema.MapKey("domain")
                 List<Spread> spread,
-        @Doc("Which volumes are data, and what the storage promises about their copies.")
+        @Doc("Which volumes contain data, and how the storage system replicates them.")
                 Volume volume,
-        @Doc("Whether members run where a current copy of their volumes is.")
+        @Doc("Whether members should run on nodes that store their volumes.")
                 DataLocality dataLocality,
-        @Doc("What must hold after a voluntary eviction.") Disruption disruption,
-        @Doc("What differs for this role in the pods of one StatefulSet.") Overrides overrides,
-        @Doc("Set it where the role may not describe the database exactly.")
+        @Doc("When a member may be evicted.") Disruption disruption,
+        @Doc("Changes to this role's pods, if one StatefulSet runs several roles.")
+                Overrides overrides,
+        @Doc("Set this if the role may not describe the database exactly.")
                 Optional<Uncertainty> uncertain,
-        @Doc("How DataReports about the members count. Default `IfPresent`.")
+        @Doc(
+                        "How Holdfast uses DataReports. `IfPresent` (default): a fresh report"
+                                + " replaces the role's replica groups, quorum and `uncertain`."
+                                + " `Required`: in addition, no running member may be evicted"
+                                + " without a fresh report. `Additional`: both the role and the"
+                                + " report must allow a disruption.")
                 Optional<Reports> reports,
         @Doc(
-                        "`Warn`: this role refuses nothing, although the policy is enforced. Default: as the policy.")
+                        "With `Warn`, this role refuses nothing, even if the policy has `Enforce`."
+                                + " Default: the policy's `enforcement`.")
                 Optional<PolicySpec.Enforcement> enforcement,
-        @Doc(
-                        "Deprecated: the old name of `dataLocality`. It counts where `dataLocality` is not set.")
+        @Doc("Deprecated: the old name of `dataLocality`. Ignored if `dataLocality` is set.")
                 Optional<DataLocality> converge) {
 
     /** The name of a role to which nobody has given one. */
@@ -185,10 +197,7 @@ public record Role(
     }
 
     /** How reports count. */
-    @Doc(
-            "`IfPresent`: a fresh report replaces the role's groups, quorum and `uncertain`. `Required`: the same,"
-                    + " and without a fresh report no running member may go. `Additional`: the role and the"
-                    + " report must both allow it.")
+    @Doc("How Holdfast uses DataReports about the role's members.")
     public enum Reports {
         IfPresent,
         Required,
@@ -196,7 +205,7 @@ public record Role(
     }
 
     /** Members by ordinal. */
-    @Doc("Members by ordinal of one StatefulSet.")
+    @Doc("Selects a role's pods by their StatefulSet ordinal, if no label tells the roles apart.")
     public record Members(
             @Doc("Ordinals and ranges, both ends included, for example `0-2,5`.")
                     @Schema.Required

@@ -2,16 +2,22 @@ package dev.holdfast.policy;
 
 /** At most {@code max} members of one replica group (of the role, for Any) in one domain value. */
 @Doc(
-        "At most `max` members of one replica group (of the role, when `by` is `Any`) in one value of a domain.")
+        "Limits how many members of one replica group may share a zone, rack or node. `{domain:"
+                + " zone, max: 2}` allows two per zone. With `replication.by: Any`, the limit"
+                + " counts all members of the role.")
 public record Spread(
-        @Doc("The domain's name.") @Schema.Required @Schema.Size(min = 1, max = 32) String domain,
-        @Doc("How many members one value may hold. Not read when mode is Auto.")
+        @Doc("The failure domain, such as `zone` or `node`.")
+                @Schema.Required
+                @Schema.Size(min = 1, max = 32)
+                String domain,
+        @Doc("The limit. Ignored with `mode: Auto`.")
                 @Schema.Range(min = 1, max = 1000)
                 @Schema.Default("1")
                 int max,
         @Doc(
-                        "`Required` refuses more, `Preferred` scores it down, `Auto` has no rule of its own: the survival"
-                                + " rule decides.")
+                        "`Required` refuses nodes that would exceed `max`. `Preferred` gives them"
+                                + " a lower score. `Auto` has no limit of its own: the goals in"
+                                + " `survive` decide.")
                 @Schema.Default("\"Required\"")
                 Mode mode) {
     /** How strict a spread is. */

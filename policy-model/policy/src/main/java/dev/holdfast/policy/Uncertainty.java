@@ -4,15 +4,17 @@ import dev.holdfast.policy.PolicyStatus.Result;
 
 /** That a role may describe its database too well or too badly, and why. */
 @Doc(
-        "Says that the role may not describe the database exactly. The answers that this puts in doubt"
-                + " are unknown. Placement ignores it.")
+        "Declares that the role may not describe the database exactly, for example because its"
+                + " replication factor is a guess. Holdfast then shows the doubtful results as"
+                + " unknown. Placement is not affected.")
 public record Uncertainty(
         @Doc(
-                        "`BestCase`: the database may survive less, so a yes is unknown. `WorstCase`: it may"
-                                + " survive more, so a no is unknown. `Guess`: both are unknown.")
+                        "`BestCase`: the database may be less safe than described, so a yes"
+                                + " becomes unknown. `WorstCase`: it may be safer, so a no becomes"
+                                + " unknown. `Guess`: both become unknown.")
                 @Schema.Required
                 As as,
-        @Doc("What is not known. Answers give it as the cause.")
+        @Doc("What is uncertain. Unknown results quote this text as their cause.")
                 @Schema.Required
                 @Schema.Size(min = 1, max = LONGEST)
                 String because) {
@@ -31,7 +33,7 @@ public record Uncertainty(
     }
 
     /** How the role relates to the truth. */
-    @Doc("How the role relates to the truth.")
+    @Doc("Whether the role is optimistic, pessimistic or a guess.")
     public enum As {
         BestCase,
         WorstCase,

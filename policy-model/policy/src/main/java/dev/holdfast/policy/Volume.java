@@ -4,23 +4,29 @@ import java.util.List;
 import java.util.Optional;
 
 /** Which volumes are data and what the storage promises. */
-@Doc("Which volumes are data, and what the storage promises about their copies.")
+@Doc(
+        "Which volumes contain the database's data, and how the storage system replicates them. A"
+                + " copy is one replica of a volume, as in Longhorn.")
 public record Volume(
         @Doc(
-                        "Names of the claim templates (or pod volumes) that hold data; all claims, without this field.")
-                @Schema.Each("A claim template's or volume's name.")
+                        "The names of the `volumeClaimTemplates` (or pod volumes) that contain"
+                                + " data. Default: all PVCs.")
+                @Schema.Each("The name of a volumeClaimTemplate or of a volume.")
                 @Schema.Size(max = 32)
                 @Schema.Distinct
                 List<String> claims,
         @Doc(
-                        "Copies that the storage keeps of one volume: `Auto` as the storage says, `0` not modelled and taken"
-                                + " as always there (opaque network volumes), or a number.")
+                        "The number of copies of each volume. `Auto` uses the storage system's"
+                                + " number. With `0`, Holdfast assumes that the volume is always"
+                                + " available, which suits network volumes whose copies it cannot"
+                                + " see.")
                 @Schema.Default("\"Auto\"")
                 @Schema.Words(Amount.Word.Auto)
                 @Schema.Range(min = 0, max = 100)
                 Amount copies,
         @Doc(
-                        "How many copies must live for the volume to attach: `Auto` as the storage says, `Any`, `Majority`, `All`.")
+                        "How many copies must survive for the volume to attach. `Auto` uses the"
+                                + " storage system's rule.")
                 @Schema.Default("\"Auto\"")
                 @Schema.Words({
                     Amount.Word.Auto,
@@ -29,7 +35,10 @@ public record Volume(
                     Amount.Word.All
                 })
                 Amount usable,
-        @Doc("The domain that must hold all copies of one member.") @Schema.Size(min = 1, max = 32)
+        @Doc(
+                        "A failure domain. With `zone`, all copies of one member's volumes must be"
+                                + " in the same zone.")
+                @Schema.Size(min = 1, max = 32)
                 Optional<String> within) {
     /** Everything as the storage says. */
     public static final Volume DEFAULT =

@@ -10,81 +10,92 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** One replica group of a report, or a rule that stands for many. */
-@Doc("Members that hold the same data, or that vote together.")
+@Doc(
+        "A replica group: members that store the same data or vote together, such as the replicas"
+                + " of one Kafka partition.")
 public record Group(
-        @Doc("An example in the database's words: `topic orders`, `keyspace shop`.")
+        @Doc(
+                        "The database's name for the group, or for one example of `count` groups:"
+                                + " `topic orders`.")
                 @Schema.Required
                 @Schema.Size(min = 1, max = ReportSpec.LONGEST_NAME)
                 String name,
-        @Doc("How many equal groups it stands for. Default 1.")
+        @Doc("How many identical groups this entry represents. Default 1.")
                 @Schema.Range(min = 1, max = Integer.MAX_VALUE)
                 Optional<Integer> count,
         @Doc(
-                        "The role of a policy that it belongs to, where a pod has several: `controllers`. It"
-                                + " counts for the roles of its members if they have no role of this name.")
+                        "If the pods have several policy roles: this group's role, such as"
+                                + " `controllers`. If no role has this name, the group counts for"
+                                + " the roles that its members have.")
                 @Schema.Size(min = 1, max = 63)
                 Optional<String> role,
-        @Doc("The pods in it.")
+        @Doc("The pods in the group.")
                 @Schema.Each("The `pod` of one of the report's members.")
                 @Schema.Size(max = ReportSpec.MOST_MEMBERS)
                 @Schema.Distinct
                 List<String> members,
-        @Doc("Those of its members that are not current in this group.")
+        @Doc("The members that lag in this group.")
                 @Schema.Each("One of `members`.")
                 @Schema.Size(max = ReportSpec.MOST_MEMBERS)
                 @Schema.Distinct
                 List<String> behind,
         @Doc(
-                        "Members that the database counts and that have no pod here. Each has one vote and one"
-                                + " copy. They are down, except as many as the policy declares `external`.")
+                        "Members that the database counts, but that have no pod here. Each has one"
+                                + " vote and one replica. They count as down, except as many as"
+                                + " the policy's `replication.external`.")
                 @Schema.Each("A name in the database's words.")
                 @Schema.Size(max = ReportSpec.MOST_MEMBERS)
                 @Schema.Distinct
                 List<String> withoutPod,
-        @Doc("Copies that it should have besides, such as unassigned shards or dead drives.")
+        @Doc("The number of missing replicas, such as unassigned shards or dead drives.")
                 @Schema.Range(min = 0, max = 1000)
                 Optional<Integer> lacks,
-        @Doc("For members that hold more than one copy or drive of it: how many.")
-                @Schema.Each("The copies of this member.")
+        @Doc("The number of replicas or drives of each member that has more than one.")
+                @Schema.Each("The replicas of this member.")
                 @Schema.Size(max = ReportSpec.MOST_MEMBERS)
                 @Schema.Range(min = 1, max = 1000)
                 Map<String, Integer> copies,
-        @Doc("Current copies that a read needs. Without it, the policy's `quorum.read`.")
+        @Doc("Current replicas that a read needs. Default: the policy's `quorum.read`.")
                 @Schema.Range(min = 1, max = 1000)
                 Optional<Integer> read,
-        @Doc("Current copies that a write needs. Without it, the policy's `quorum.write`.")
+        @Doc("Current replicas that a write needs. Default: the policy's `quorum.write`.")
                 @Schema.Range(min = 1, max = 1000)
                 Optional<Integer> write,
-        @Doc("Votes that reads and writes need besides. Default 0: it has no election by votes.")
+        @Doc("Votes that reads and writes also need. Default 0: the group does not vote.")
                 @Schema.Range(min = 0, max = 1000)
                 Optional<Integer> quorum,
         @Doc(
-                        "Copies that must live for the data to live: the data units of an erasure code. 0 for a group"
-                                + " that holds no data and only decides who serves. Default 1.")
+                        "Replicas that must survive to keep the data, such as an erasure code's"
+                                + " data units. Use 0 for a group that only elects and stores no"
+                                + " data. Default 1.")
                 @Schema.Range(min = 0, max = 1000)
                 Optional<Integer> data,
-        @Doc("Copies that every acknowledged write is on. Default: what a write needs.")
+        @Doc("Replicas that store every acknowledged write. Default: as many as a write needs.")
                 @Schema.Range(min = 1, max = 1000)
                 Optional<Integer> acked,
         @Doc(
-                        "Whether its copies are in memory, and go with their pods whatever volumes these"
-                                + " have. Default `false`.")
+                        "Whether the replicas are in memory, and so are lost with their pods"
+                                + " despite any volumes. Default `false`.")
                 Optional<Boolean> inMemory,
         @Doc(
-                        "Whether only evictions, restarts and scale-downs must keep it. Goals leave it out: clients work without it, as without a quorum of Sentinels. Default `false`.")
+                        "Set this if clients work without the group, as without a quorum of Redis"
+                                + " Sentinels. Goals then ignore the group, but evictions,"
+                                + " restarts and scale-downs must still preserve it. Default"
+                                + " `false`.")
                 Optional<Boolean> guardOnly,
-        @Doc("Makes it a rule: any so many of its members may hold a piece of data.")
+        @Doc(
+                        "Describes many groups at once. With `choose: 3`, any three of `members`"
+                                + " may form a group.")
                 @Schema.Range(min = 1, max = 1000)
                 Optional<Integer> choose,
-        @Doc(
-                        "With `choose`: the rack of every member. The copies are in as many racks as possible.")
+        @Doc("With `choose`: each member's rack. Each group spans as many racks as possible.")
                 @Schema.Each("The rack of this member, in the database's words.")
                 @Schema.Size(max = 2 * ReportSpec.MOST_MEMBERS)
                 Map<String, String> racks,
-        @Doc("With `racks`: at most so many copies are in one rack, and any rack may be left out.")
+        @Doc("With `racks`: the most replicas in one rack. A group then need not use every rack.")
                 @Schema.Range(min = 1, max = 1000)
                 Optional<Integer> perRack,
-        @Doc("What is special about it, as a clause: `the cluster is paused`.")
+        @Doc("A clause that explains the group's state: `the cluster is paused`.")
                 @Schema.Size(min = 1, max = ReportSpec.LONGEST_TEXT)
                 Optional<String> because) {
 

@@ -6,41 +6,49 @@ import dev.holdfast.policy.document.Printable;
 import java.util.Optional;
 
 /** What a report says about one pod. It holds in every group of that pod. */
-@Doc("One pod of the database.")
+@Doc("The state of one pod of the database. It applies in all of the pod's replica groups.")
 public record Member(
         @Doc("The pod's name, in the namespace of the report.")
                 @Schema.Required
                 @Schema.Size(min = 1, max = 253)
                 @Schema.Matches("[a-z0-9]([-a-z0-9.]*[a-z0-9])?")
                 String pod,
-        @Doc("The pod's `metadata.uid`. The report does not vouch for a later pod of that name.")
+        @Doc(
+                        "The pod's `metadata.uid`. The report does not confirm that a replacement"
+                                + " pod is current.")
                 @Schema.Required
                 @Schema.Size(min = 1, max = 64)
                 String uid,
         @Doc(
-                        "Whether it has caught up. If not, it is behind in all its groups: it holds no safe copy"
-                                + " and acknowledges no write. It keeps its vote.")
+                        "Whether the member has caught up. If `false`, it still votes, but it has"
+                                + " no safe replica and acknowledges no write in any group.")
                 @Schema.Required
                 boolean current,
         @Doc(
-                        "Whether it does not answer. It is then behind, and gives no vote either. Default `false`.")
+                        "Whether the member fails to respond. It then counts as behind, and has no"
+                                + " vote. Default `false`.")
                 Optional<Boolean> silent,
-        @Doc("Whether it takes the writes, or leads the election. Default `false`.")
+        @Doc("Whether the member is the primary or the elected leader. Default `false`.")
                 Optional<Boolean> leader,
-        @Doc("Its votes. With 0 it also serves no read or write of a group. Default 1.")
+        @Doc("The member's votes. A member with 0 votes also serves no reads or writes. Default 1.")
                 @Schema.Range(min = 0, max = 1000)
                 Optional<Integer> votes,
         @Doc(
-                        "Whether it leads, or can take over by itself. A group works only while such a member is"
-                                + " up and current. Default `true`.")
+                        "Whether the member is the leader, or can take over automatically. A group"
+                                + " works only while an electable member is up and current."
+                                + " Default `true`.")
                 Optional<Boolean> electable,
-        @Doc("Whether it votes and holds no data, as an arbiter does. Default `false`.")
+        @Doc("Whether the member votes but stores no data, like an arbiter. Default `false`.")
                 Optional<Boolean> witness,
-        @Doc("The shard or replica set that it serves, for the label that Services select.")
+        @Doc(
+                        "The member's shard or replica set. With `routing: true` in the policy, it"
+                                + " becomes a pod label for Services.")
                 @Schema.Size(min = 1, max = 63)
                 @Schema.Matches("[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?")
                 Optional<String> group,
-        @Doc("What is special about it, to follow its name in a sentence: `is 53 MB behind`.")
+        @Doc(
+                        "Explains the member's state. Messages print it after the pod's name: `is"
+                                + " 53 MB behind`.")
                 @Schema.Size(min = 1, max = ReportSpec.LONGEST_TEXT)
                 Optional<String> because) {
 

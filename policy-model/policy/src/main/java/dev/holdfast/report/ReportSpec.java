@@ -10,42 +10,48 @@ import java.util.List;
 import java.util.Optional;
 
 /** What a database said about itself at one time. All its texts are {@link Printable}. */
-@Doc("What a database said about itself at one time.")
+@Doc("The database's own view of its replication at one moment.")
 @Schema.Rule(
         value = "has(self.failure) || (has(self.groups) && size(self.groups) > 0)",
         message = "a report needs groups, or a failure that says why it has none")
 public record ReportSpec(
         @Doc(
-                        "When the writer began to ask the database, in the format of RFC 3339. The report is"
-                                + " stale 90 seconds later.")
+                        "When the report's writer began to query the database, RFC 3339. The"
+                                + " report is stale 90 seconds later.")
                 @Schema.Required
                 @Schema.Size(max = 40)
                 @Schema.Matches(ReportSpec.TIME)
                 String observedAt,
-        @Doc("The software, as people call it, for example `Kafka`.")
-                @Schema.Size(min = 1, max = LONGEST_NAME)
+        @Doc("The database product, for example `Kafka`.") @Schema.Size(min = 1, max = LONGEST_NAME)
                 Optional<String> database,
         @Doc(
-                        "Why the database could not be asked the last time. Leave the other fields as they"
-                                + " were. The report can then still refuse, but not allow.")
+                        "Why the last query of the database failed. Leave the other fields"
+                                + " unchanged. The report can then still block a disruption, but"
+                                + " not allow one.")
                 @Schema.Size(min = 1, max = LONGEST_TEXT)
                 Optional<String> failure,
         @Doc(
-                        "With `failure`: when the database itself was last the cause, because it has stopped answering or its replies cannot be judged. For 90 seconds from then, no answer is a yes. Leave it out for a fault of the login, of TLS or of other settings.")
+                        "With `failure`: when a query last failed because the database stopped"
+                                + " responding or sent unusable replies. For the next 90 seconds,"
+                                + " Holdfast never calls the database safe. Omit it if the login,"
+                                + " TLS or another setting is at fault.")
                 @Schema.Size(max = 40)
                 @Schema.Matches(ReportSpec.TIME)
                 Optional<String> databaseFailedAt,
-        @Doc("Every pod of the database, also one that is down or holds no data.")
+        @Doc("Every pod of the database, even if it is down or stores no data.")
                 @Schema.Required
                 @Schema.Size(min = 1, max = MOST_MEMBERS)
                 @Schema.MapKey("pod")
                 List<Member> members,
         @Doc(
-                        "All replica groups of these members. They replace the groups of a policy. A member"
-                                + " that is in no group holds no data.")
+                        "All replica groups of these members. They replace the groups that the"
+                                + " policy declares. A member in no group counts as having no"
+                                + " data.")
                 @Schema.Size(max = MOST_GROUPS)
                 List<Group> groups,
-        @Doc("What matters for the data and what the database does not reveal. Answers repeat it.")
+        @Doc(
+                        "Facts that affect safety, but that the database does not reveal. Holdfast"
+                                + " quotes them in its results.")
                 @Schema.Each("A sentence.")
                 @Schema.Size(max = 8)
                 List<String> unseen) {

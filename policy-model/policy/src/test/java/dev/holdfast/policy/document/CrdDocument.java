@@ -136,7 +136,7 @@ public final class CrdDocument {
                                 "Checked",
                                 "date",
                                 ".status.checkedAt",
-                                "How long ago that was judged."),
+                                "How long ago that was evaluated."),
                         column("Why", "string", ".status.why", "What decides whether it is safe."),
                         wide(
                                 column(

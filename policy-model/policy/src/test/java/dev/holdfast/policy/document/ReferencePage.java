@@ -24,9 +24,14 @@ public final class ReferencePage {
 
                         <!-- Generated from the records in policy-model; a test rewrites it with -Dholdfast.regenerate=true. -->
 
-                        `%s/%s`, namespaced, short name `dpp`. An absent field has its default; an unknown one is refused.
+                        A DataPlacementPolicy (`%s/%s`, namespaced, short name `dpp`) tells \
+                        Holdfast how a database replicates its data, and which failures it must \
+                        tolerate. [Concepts](../concepts.md) defines the terms. Omitted fields \
+                        get their defaults, and unknown fields are rejected.
 
-                        This policy is for Cassandra with three copies of each row, in racks that are zones. [Policies for other databases](../how-to/databases.md) are ready to copy.
+                        In this example, Cassandra stores each row on three pods in different \
+                        racks, and each rack is a zone. You can also copy [policies for other \
+                        databases](../how-to/databases.md).
 
                         ```yaml
                         apiVersion: holdfast.dev/v1alpha1
@@ -55,7 +60,10 @@ public final class ReferencePage {
 
                         <!-- Generated from the records in policy-model; a test rewrites it with -Dholdfast.regenerate=true. -->
 
-                        `%s`, namespaced. An unknown field is refused. [Write a report](../how-to/write-a-report.md) has the rules and examples.
+                        A DataReport (`%s`, namespaced) tells Holdfast which pods of a database \
+                        (its members) store which data, and which are current (in sync). Unknown \
+                        fields are rejected. [Write a report](../how-to/write-a-report.md) has \
+                        the rules and examples.
                         """
                                 .formatted(ReportDocument.API_VERSION));
         section("spec", ValueShapes.of(ReportSpec.class), page, new HashMap<>());
@@ -75,18 +83,20 @@ public final class ReferencePage {
         page.append("\n## `").append(path).append("`\n\n");
         String first = shown.computeIfAbsent(Docs.of(shape), _ -> path);
         if (!first.equals(path)) {
-            page.append("It has the fields of `").append(first).append("`.\n");
+            page.append("This object has the same fields as `").append(first).append("`.\n");
             return;
         }
         page.append(Docs.of(shape)).append("\n\n");
-        page.append("| field | type | default | bounds | |\n|---|---|---|---|---|\n");
+        page.append("| field | type | default | bounds | meaning |\n|---|---|---|---|---|\n");
         List<Section> inner = new ArrayList<>();
         for (ValueShape.Field field : shape.fields()) {
             row(field, page);
             inner(path + "." + field.name(), field.shape(), inner);
         }
         for (Schema.Rule rule : Docs.rules(shape)) {
-            page.append("\nPossible error: ").append(rule.message()).append(".\n");
+            page.append("\nValidation can fail with the message \"")
+                    .append(rule.message())
+                    .append("\".\n");
         }
         inner.forEach(next -> section(next.path(), next.shape(), page, shown));
     }
