@@ -24,7 +24,7 @@ paths:
         required: true
       responses:
         "200":
-          description: The answer.
+          description: The result.
           content:
             application/json:
               schema:
@@ -72,7 +72,7 @@ paths:
           type: string
       responses:
         "200":
-          description: "The answer, also a no. It is text unless Accept names JSON or YAML. commands.md explains the fields."
+          description: "The result, also if it is a no. It is text unless Accept names JSON or YAML. commands.md explains the fields."
           headers:
             Holdfast-Exit-Code:
               description: "0 for yes, 1 for no, 2 for unknown."
@@ -136,7 +136,7 @@ paths:
           minimum: 1
       responses:
         "200":
-          description: "The answer, also a no. It is text unless Accept names JSON or YAML. commands.md explains the fields."
+          description: "The result, also if it is a no. It is text unless Accept names JSON or YAML. commands.md explains the fields."
           headers:
             Holdfast-Exit-Code:
               description: "0 for yes, 1 for no, 2 for unknown."
@@ -208,7 +208,7 @@ components:
               type: object
               x-kubernetes-preserve-unknown-fields: true
             apply:
-              description: "An object or a List of objects that are taken as applied: StatefulSets, Deployments, Jobs, Pods, resources of CloudNativePG, Strimzi, ECK, Zalando's postgres-operator and the Prometheus operator, ConfigMaps, policies, nodes, StorageClasses or claims."
+              description: "An object or a List of objects that are taken as applied: StatefulSets, Deployments, Jobs, Pods, resources of CloudNativePG, Strimzi, ECK, Zalando's postgres-operator and the Prometheus operator, ConfigMaps, policies, nodes, StorageClasses or PVCs."
               type: object
               x-kubernetes-preserve-unknown-fields: true
             replicas:
@@ -236,7 +236,7 @@ components:
                 type: string
                 maxLength: 2048
     PlacementReviewAnswer:
-      description: The answer to a PlacementReview.
+      description: The result of a PlacementReview.
       type: object
       required:
       - apiVersion
@@ -252,21 +252,21 @@ components:
           type: string
           maxLength: 2048
         status:
-          description: The answer.
+          description: The result.
           type: object
           required:
           - verdict
           - summary
           properties:
             verdict:
-              description: "Whether the answer is yes, no or unknown."
+              description: "Whether the result is yes, no or unknown."
               type: string
               enum:
               - "yes"
               - "no"
               - unknown
             summary:
-              description: The answer in a sentence.
+              description: The result in a sentence.
               type: string
               maxLength: 2048
             next:
@@ -405,7 +405,7 @@ components:
                     - because
                     properties:
                       result:
-                        description: Whether it holds.
+                        description: Whether the failure is tolerated.
                         type: string
                         enum:
                         - hold
@@ -427,7 +427,7 @@ components:
                     - because
                     properties:
                       result:
-                        description: Whether it holds.
+                        description: Whether the failure is tolerated.
                         type: string
                         enum:
                         - hold
@@ -450,7 +450,7 @@ components:
                 type: string
                 maxLength: 2048
             assumed:
-              description: What the answer assumes.
+              description: What the result assumes.
               type: array
               maxItems: 100000
               x-kubernetes-list-type: atomic
@@ -468,14 +468,14 @@ components:
                 type: string
                 maxLength: 2048
             evictions:
-              description: "With `drain`: whether the evictions are allowed now, as `drain-check` says. `verdict` also asks about the time after them. Only with `?fields=all`."
+              description: "With `drain`: whether the evictions are allowed now, as `drain-check` says. `verdict` also covers the time after them. Only with `?fields=all`."
               type: string
               enum:
               - "yes"
               - "no"
               - unknown
             notes:
-              description: "What a similar question answers, where that differs. Only with `?fields=all`."
+              description: "The result of a similar check, such as `drain-check`, where that differs. Only with `?fields=all`."
               type: array
               maxItems: 100
               x-kubernetes-list-type: atomic
@@ -502,7 +502,7 @@ components:
                 type: string
                 maxLength: 2048
             evidence:
-              description: "What the answer rests on at its weakest: `none`, `assumed`, `declared` or `reported`. Only with `?fields=all`."
+              description: "The weakest evidence that the result is based on: `none`, `assumed`, `declared` or `reported`. Only with `?fields=all`."
               type: string
               maxLength: 2048
             reports:
@@ -548,7 +548,7 @@ components:
                       type: string
                       maxLength: 2048
             unasked:
-              description: "What the answer assumes without reports, and how to get them. Only with `?fields=all`."
+              description: "What the result assumes without reports, and how to get them. Only with `?fields=all`."
               type: string
               maxLength: 2048
             objects:
@@ -584,7 +584,7 @@ components:
               - "no"
               - unknown
             data:
-              description: "With `apply`: whether the data survives; nothing where no data is judged. Unlike `verdict`, it also counts the volumes of Deployments without a policy. Only with `?fields=all`."
+              description: "With `apply`: whether the data survives; absent if no data is checked. Unlike `verdict`, it also counts the volumes of Deployments without a policy. Only with `?fields=all`."
               type: string
               enum:
               - "yes"

@@ -17,13 +17,13 @@ failurePolicy: Fail
 # Warn or Enforce: Holdfast keeps a policy for each database that it knows, in all namespaces but Kubernetes' own and its own.
 # It then watches every pod: see `resources` in README.md. The label holdfast.dev/protect on a namespace wins, and also works with "Off".
 protect: "Off"
-# Preferred: pods without a policy start beside a copy of their replicated volumes, in all namespaces but those of Kubernetes, Holdfast and the storage system.
+# Preferred: pods without a policy start on a node with a copy of their replicated volumes, in all namespaces but those of Kubernetes, Holdfast and the storage system.
 # Holdfast then watches every pod, as with protect. The label holdfast.dev/locality on a namespace wins, and also works with "Off".
 locality: "Off"
 # true: Holdfast may list the ConfigMaps of all namespaces, and the reporter may get them. Some databases have their settings there, and some ConfigMaps hold passwords.
 readConfigMaps: false
 
-# A CronJob that restarts remote pods beside their copies. An application of one pod is down during its restart.
+# A CronJob that restarts remote pods so that they run locally. An application of one pod is down during its restart.
 moveToCopies:
   # For example "0 3 * * *". There is no CronJob while it is empty.
   schedule: ""

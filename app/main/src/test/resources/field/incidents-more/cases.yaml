@@ -27,7 +27,7 @@
 - name: etcd-by-its-image
   command: [drain-check, a1, --state, nodes.yaml, --state, etcd-by-its-image.yaml]
   exit: [0]
-  contains: ["judged as etcd"]
+  contains: ["treated as etcd"]
   why: Two of three members stay.
 - name: elasticsearch-health-unknown
   command: [drain-check, a1, --state, nodes.yaml, --state, elasticsearch-health-unknown.yaml]
@@ -53,7 +53,7 @@
   command: [drain-check, a1, --state, nodes.yaml, --state, application-on-hostpath.yaml]
   exit: [1]
   contains: ["to a volume that another node can attach"]
-  lacks: ["goes with its pod"]
+  lacks: ["is deleted with its pod"]
   why: The data stays on a1, and the pod would start elsewhere without it.
 - name: ceph-unreachable
   command: [drain-check, a1, --state, nodes.yaml, --state, ceph.yaml, --state, ceph-unreachable.yaml]

@@ -35,7 +35,7 @@
   command: [why, db/shop-0, --state, cluster.yaml]
   exit: [0, 1, 2]
   contains: [its data is on n3]
-  lacks: [add a node, Delete claim]
+  lacks: [add a node, Delete PVC]
   why: The data is on n3, and only the affinity of the PersistentVolume is old. A new node does not help.
 - name: advice-for-a-faulted-member
   folder: strict-local-volume-has-faulted

@@ -11,12 +11,12 @@
   command: [survive, --state, renamed-node-advice-deletes-the-only-data.yaml]
   exit: [0]
   contains: [n1.lan]
-  lacks: ['Delete claim data-shop-0 and then the pod, so that it starts empty']
+  lacks: ['Delete PVC data-shop-0 and then the pod, so that it starts empty']
   why: No other member has the data, and the disk may be there under a new host name. The first step is a volume that names the new node.
 - name: hostname-label-is-not-the-node-name
   command: [survive, --state, hostname-label-is-not-the-node-name.yaml]
   exit: [0]
-  lacks: [no longer exists, Delete claim]
+  lacks: [no longer exists, Delete PVC]
   why: The node with the label hostname=n1 is Ready and only cordoned, so the data is there.
 - name: longhorn-strict-local-without-affinity
   command: [why, db/docs-2, --state, longhorn-strict-local-without-affinity.yaml]
@@ -137,7 +137,7 @@
 - name: only-copies-beside-the-primary
   command: [survive, --state, only-copies-beside-the-primary.yaml]
   exit: [0]
-  contains: [keep a copy of claim orders-2 on n2]
+  contains: [keep a copy of PVC orders-2 on n2]
   lacks: [by an empty, move orders-1]
   why: orders-1 is the primary, and replication is asynchronous. A copy of a standby's volume on its own node is enough.
 - name: storage-nodes-survive

@@ -208,7 +208,7 @@
 - name: nfs-without-a-claim
   command: [plan, -f, nfs-without-a-claim.yaml, --state, three-nodes.json]
   exit: [0]
-  contains: ['mounts from an NFS server without a claim: media']
+  contains: ['mounts from an NFS server without a PVC: media']
   why: Nothing says where that server is, so the answer must say that it leaves it out.
 - name: chart-without-labels
   command: [plan, -f, chart-without-labels.yaml, --state, three-nodes.json]

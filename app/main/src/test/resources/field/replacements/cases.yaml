@@ -29,7 +29,7 @@
   why: Both other members got empty volumes in the last ten minutes, and Ready need not mean filled. move refuses to delete this disk.
 - name: control-three-healthy-members
   command: [drain-check, n1, --replace, --state, control-three-healthy-members.state.json]
-  contains: ["judged only by their readiness"]
+  contains: ["as far as their readiness shows"]
   exit: [0]
   why: Two Ready members have the data on old disks that stay.
 - name: the-user-has-checked-the-new-volumes

@@ -61,7 +61,7 @@
 - name: karpenter-packs-its-nodes
   command: [waves, a1, b1, --state, karpenter-packs-its-nodes.yaml]
   exit: [0, 2]
-  lacks: [cannot go until]
+  lacks: [cannot be drained until]
   why: Karpenter keeps its nodes full and adds one for an evicted pod, so a lack of room does not keep a node for ever.
 - name: troubleshoot-bundle-with-a-run-collector
   command: [survive, troubleshoot-bundle-with-a-run-collector]

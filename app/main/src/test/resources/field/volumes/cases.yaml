@@ -141,7 +141,7 @@
 - name: copies-in-one-zone
   command: [survive, --state, copies-in-one-zone.yaml]
   exit: [0]
-  contains: [keep a copy of claim d-k-0 on b1, move k-1 from a1 to c1]
+  contains: [keep a copy of PVC d-k-0 on b1, move k-1 from a1 to c1]
   lacks: [add member]
   why: The cluster has grown from one node. Two members and their copies must move, and none need be added.
 - name: warned-on-one-node

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * Answers the verb preempt. kube-scheduler proposes nodes with their victims. A node is dropped if
  * the pod may not run there, or if a database cannot spare the victims. The answer always has the
  * form {@code NodeNameToMetaVictims}.
+ *
+ * <p>Nodes that are reserved for another scheduler's pod are dropped. So is every node while the
+ * pod waits for its generated policy.
  */
 final class Preemption {
     /** The code under which a node is counted whose victims must stay. */

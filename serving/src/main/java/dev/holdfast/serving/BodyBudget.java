@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * read yet, of all calls of a listener. When it would be too much, slower calls give way: who sends
  * or reads slowly stands in nobody's way, however long the calls of others are. Belongs to one
  * event loop.
+ *
+ * <p>A body above 1 MiB counts with its announced length.
  */
 final class BodyBudget {
     private final long most;

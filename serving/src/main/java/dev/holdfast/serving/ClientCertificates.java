@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * Tells in a gauge when the certificate expires that the last caller of a listener has shown. Only
  * the listener's event loop calls it. The gauge has no value some time after the last caller has
  * gone, since another instance then knows better.
+ *
+ * <p>In the last eight days of a caller's certificate, its connections are closed after ten
+ * minutes, because only a new connection shows a renewed certificate.
  */
 final class ClientCertificates {
     /** A day more than the alert's week. */

@@ -20,6 +20,9 @@ import org.slf4j.LoggerFactory;
  * collects it only when the heap is full, and by default the heap may be a quarter of the machine.
  * This class sets a lower limit, and runs a full collection when the JVM reports that the limit is
  * passed. G1 needs no such help. With either collector, it warns when memory is low.
+ *
+ * <p>One full collection runs before the service is ready. Near the heap's limit, less garbage than
+ * usual starts a collection.
  */
 public final class OldGeneration implements AutoCloseable {
     private static final String SERIAL_OLD = "Tenured Gen";

@@ -259,7 +259,7 @@ final class BindingDecisions implements GuardTurn.Judge {
                 List.of(
                         Reason.of(
                                 ReasonCode.CHOICE_WAITS,
-                                "no pod waits for claim " + choice.claim(),
+                                "no pod waits for PVC " + choice.claim(),
                                 "create the pod first")));
     }
 
@@ -281,7 +281,7 @@ final class BindingDecisions implements GuardTurn.Judge {
         return Optional.of(
                 Reason.of(
                         ReasonCode.CHOICE_WAITS,
-                        "node %2$s was chosen for the volume of claim %1$s a moment ago"
+                        "node %2$s was chosen for the volume of PVC %1$s a moment ago"
                                 .formatted(choice.claim(), entry.node())));
     }
 
@@ -290,7 +290,7 @@ final class BindingDecisions implements GuardTurn.Judge {
                 .map(claim ->
                         Reason.of(
                                 ReasonCode.CHOICE_WAITS,
-                                "claim "
+                                "PVC "
                                         + claim
                                         + " got a node a moment ago, and its member does not exist"));
     }
@@ -307,7 +307,7 @@ final class BindingDecisions implements GuardTurn.Judge {
                 .map(ledger ->
                         Reason.of(
                                 ReasonCode.POLICY_FULL,
-                                "policy %s has %d members and %d claims, and its ledger has no room for more"
+                                "policy %s has %d members and %d PVCs, and its ledger is full"
                                         .formatted(
                                                 ledger.stored().policy(),
                                                 ledger.members().size(),

@@ -46,6 +46,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A method may block for one read, and then queues its call. A caller that gives up cancels the
  * future. After an {@link IOException}, thrown or in the future, nothing may be allowed.
+ *
+ * <p>Pods and reports are read from the API server again before each eviction, restart and
+ * scale-down, with one request for each report. A new report counts as missing until the watch has
+ * delivered it. Operators' resources come from the watch alone.
  */
 public final class Guard {
     /**

@@ -320,7 +320,7 @@ class VolumeChoiceTest {
                         state.view().apply(new Change.StatefulSetGone("ns", "db")))) {
             assertThat(ask(state, view, "data-db-0", "a1"))
                     .asString()
-                    .contains("HF3002: no pod waits for claim data-db-0");
+                    .contains("HF3002: no pod waits for PVC data-db-0");
         }
     }
 
@@ -346,7 +346,7 @@ class VolumeChoiceTest {
 
         assertThat(ask(state, state.view(), "data-db-1", "b1"))
                 .asString()
-                .contains("HF3002: claim data-db-0 got a node");
+                .contains("HF3002: PVC data-db-0 got a node");
         assertThat(ask(state, state.view(), "data-db-1", new VolumeChoice.OfNode("b1"), 121))
                 .isInstanceOf(Verdict.Allowed.class);
     }

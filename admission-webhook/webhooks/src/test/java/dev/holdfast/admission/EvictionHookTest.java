@@ -177,7 +177,7 @@ final class EvictionHookTest {
         assertThat(state.park("0", "Parallel").warnings())
                 .singleElement()
                 .asString()
-                .startsWith("the data of ns/db-0 goes with its pod");
+                .startsWith("the data of ns/db-0 is deleted with its pod");
     }
 
     @Test

@@ -146,7 +146,7 @@ class MemoryState implements CurrentState, MemberOwners {
 
     @Override
     public void cancel(String namespace, String claim, Ledger.ClaimEntry entry) {
-        throw new AssertionError("no claim is let onto two nodes here");
+        throw new AssertionError("no PVC is let onto two nodes here");
     }
 
     @Override

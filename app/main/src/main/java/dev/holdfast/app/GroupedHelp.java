@@ -21,7 +21,7 @@ final class GroupedHelp {
     private static final List<Group> COMMANDS =
             List.of(
                     new Group(
-                            "Ask (these change nothing)",
+                            "Check (these change nothing)",
                             "locality why plan survive drain-check waves advise page init lint explain dump"),
                     new Group("Act", "drain move park unpark"),
                     new Group(
@@ -35,10 +35,10 @@ final class GroupedHelp {
                             "--namespace --all-namespaces --kubeconfig --context --storage --state --now"),
                     new Group("Which rules", "--require --policy --preset --profile"),
                     new Group(
-                            "Ask the databases",
+                            "Query the databases",
                             "--ask --ask-secret --allow-host-network --cluster-domain"),
                     new Group(
-                            "Ask an installed Holdfast",
+                            "Query an installed Holdfast",
                             "--server --token-file --certificate-authority"),
                     new Group("Output", "--output --verbose --watch --help --version"));
 

@@ -53,11 +53,12 @@ import picocli.CommandLine.Spec;
 /** The process's entry. The only place that ends the process. */
 @Command(
         name = "holdfast",
-        description = "Puts pods beside the copies of their volumes, and keeps replicas apart.",
+        description =
+                "Schedules pods on nodes that have a replica of their volumes, and spreads a database's pods over nodes and zones.",
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  holdfast locality           # which pods are beside their data",
+            "  holdfast locality           # which pods are local, and which remote",
             "  holdfast plan -f FILE       # where the pods of a manifest would go",
             "  holdfast survive            # which databases of your cluster survive what",
             "  holdfast page               # pods and databases in your browser",

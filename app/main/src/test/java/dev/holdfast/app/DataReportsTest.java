@@ -156,7 +156,7 @@ final class DataReportsTest {
 
         assertThat(run.out().replaceAll("\\s+", " "))
                 .as(run.err())
-                .contains("No policy covers db/pay-1, so it is judged as PostgreSQL.");
+                .contains("No policy covers db/pay-1, so it is treated as PostgreSQL.");
     }
 
     @ParameterizedTest

@@ -21,7 +21,7 @@ final class MainTest {
         assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
         assertThat(run.out())
                 .containsSubsequence(
-                        "Ask",
+                        "Check",
                         "  survive ",
                         "  drain-check ",
                         "Act",

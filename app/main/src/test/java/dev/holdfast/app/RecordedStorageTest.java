@@ -41,7 +41,7 @@ final class RecordedStorageTest {
                     all copies of an empty volume | never-attached | ^ | # | drain-check n2 n3 --replace | 0 | may be replaced
                     replicas that held data once | never-attached | lastHealthyAt: '' | lastHealthyAt: '2026-12-30T05:00:00Z' | why two/two-6f4c4fcdd9-2wstp | 0 | n2 Rebuilding
                     a cordon moves the last copy | block-for-eviction | ^ | # | drain-check n4 | 1 | kubectl cordon n4
-                    no node takes the last copy | block-for-eviction | allowScheduling: true | allowScheduling: false | drain n4 --dry-run | 1 | cannot go
+                    no node takes the last copy | block-for-eviction | allowScheduling: true | allowScheduling: false | drain n4 --dry-run | 1 | cannot be drained
                     strict-local is never moved | strict-local | block-if-contains-last-replica | block-for-eviction | drain n1 --dry-run | 1 | another node can attach
                     peers that are connected | made-linstor-standalone | false, message: StandAlone | true, message: Connected | drain-check a1 --replace | 0 | may be replaced
                     only the writer is cut off | made-linstor-standalone | a1: .connected: false | a1: {connected: true | why db/db-1 | 0 | a1 Current, b1 Unknown
@@ -52,17 +52,17 @@ final class RecordedStorageTest {
                     satellites have other names | made-linstor-standalone | name: (..), ([cf][ol][na]) | name: $1.lan, $2 | drain-check a1 --replace | 2 | is Ready, although
                     two of three copies resync | made-linstor-client | (node_name: [bc]1, flags:).*?disk_state: [A-Za-z]+ | $1 [], volumes: [{state: {disk_state: SyncTarget(45%) | drain-check a1 | 1 | under a Ready pod
                     one node does not tell of its disks | disk-lost | (?m)^.*DiskFilesystemChanged.*$ | "" | drain-check n3 --replace | 2 | idle/idle
-                    a node whose copy must move goes last | block-for-eviction | ^ | # | drain n1 n2 n4 --dry-run | 0 | n4 goes once its cordon
+                    a node whose copy must move goes last | block-for-eviction | ^ | # | drain n1 n2 n4 --dry-run | 0 | n4 is drained once its cordon
                     healthy replicas | made-mayastor-without-healthy | state: Online | state: Online, healthy: true | why db/db-1 | 0 | a1 Current, b1 Current
                     a proxy volume | made-portworx-storage-down | ha_level: '3'}, replica_sets | proxy_spec: {endpoint: nfs}}, none | why db/db-1 | 0 | outside the cluster
                     the delay after a node was deleted | offline-rebuild-attached | ^ | # | drain n3 --dry-run | 1 | replica-replenishment-wait-interval
-                    no copy from before the wipe | filled-from-wiped | (?m)^.*-r-164b78f0.*$ | "" | drain-check n3 --replace | 2 | delete no replica of claim det/d1
+                    no copy from before the wipe | filled-from-wiped | (?m)^.*-r-164b78f0.*$ | "" | drain-check n3 --replace | 2 | delete no replica of PVC det/d1
                     no disk takes the copy that would follow | follow-three-members | storageReserved: [0-9]+ | storageReserved: 270553174016 | drain n1 --dry-run | 1 | add a node that can take the member and the copy
                     a zone's only node | follow-three-members | ^ | # | drain n2 --dry-run | 1 | without making a goal worse
                     the copy's target stays out of the wave | follow-three-members | ^ | # | drain n1 n4 --dry-run | 0 | in 2 waves
                     the only copy is on a silent node | follow-three-members | (kind: Node, metadata: .*name: n1[,}].*)spec: .., (status: .*)status: 'True', type: Ready | $1spec: {taints: [{key: node.kubernetes.io/unreachable, effect: NoExecute}]}, $2status: Unknown, type: Ready | survive -n db | 0 | bring node n1 back Node n1 does not answer. The data of db/db-0 is only there. Bring the node back if you can.
                     advice counts on the copy that follows | follow-one-zone | ^ | # | survive -n q2 | 0 | move db-0 from n4 to n2
-                    a stopped replica on a lost disk | offline-rebuild-lost-disk | ^ | # | drain-check n2 --replace | 2 | delete the replica of claim det/d1 on n1
+                    a stopped replica on a lost disk | offline-rebuild-lost-disk | ^ | # | drain-check n2 --replace | 2 | delete the replica of PVC det/d1 on n1
                     """)
     void answer(
             String name,

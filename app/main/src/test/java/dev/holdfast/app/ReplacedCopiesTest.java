@@ -193,7 +193,7 @@ final class ReplacedCopiesTest {
         assertThat(reasons("n1")).containsExactly("none");
         assertThat(text("drain-check", "n1", "--replace"))
                 .contains(
-                        "volume pv, which has no known claim, would be lost",
+                        "volume pv, which has no known PVC, would be lost",
                         "copy the data, or delete the PersistentVolume");
     }
 
@@ -210,7 +210,9 @@ final class ReplacedCopiesTest {
                 .hasToString(
                         "[{\"node\":\"n1\",\"volume\":\"v\",\"persistentVolume\":false,\"reason\":\"other_copy\",\"provenBy\":\"n2\"}]");
         assertThat(text("drain-check", "n1", "n2", "--replace"))
-                .contains("is unknown", "destroys 2 copies of volumes: 2 without a reason to go");
+                .contains(
+                        "is unknown",
+                        "destroys 2 copies of volumes: 2 not known to be safe to destroy");
         assertThat(text("drain", "n1", "--replace", "--dry-run"))
                 .contains(
                         "Replacing n1 destroys 1 copy of a volume: 1 with a current copy on a host that stays");
@@ -265,7 +267,7 @@ final class ReplacedCopiesTest {
 
         assertThat(reasons("n1")).containsExactly("none");
         assertThat(text("drain-check", "n1", "--replace"))
-                .contains("the copy of claim db/data on n2 does not count");
+                .contains("the copy of PVC db/data on n2 does not count");
         assertThat(reasons("n2")).containsExactly("other_copy");
     }
 
@@ -275,7 +277,7 @@ final class ReplacedCopiesTest {
         claim();
 
         assertThat(reasons("n1")).containsExactly("none");
-        assertThat(text("drain-check", "n1", "--replace")).contains("delete the claim db/data");
+        assertThat(text("drain-check", "n1", "--replace")).contains("delete the PVC db/data");
         assertThat(reasons("n3")).isEmpty();
 
         add(

@@ -201,7 +201,7 @@ final class ReplacedImagesTest {
         edit(from, to);
 
         assertThat(replace("n1", 2))
-                .contains("golden would be lost with n1", "1 without a reason to go");
+                .contains("golden would be lost with n1", "1 not known to be safe to destroy");
     }
 
     @ParameterizedTest

@@ -62,7 +62,7 @@ final class VendorBoundaryTest {
                     // The one place where a command is given a vendor's way to retire a node.
                     new Allowed("DrainCommand", "operations.longhorn.ReplicaRemoval"),
                     // A help text.
-                    new Allowed("StateOptions", "ask linstor, mayastor or portworx for"),
+                    new Allowed("StateOptions", "query linstor, mayastor or portworx for"),
                     // The names of built-in YAML files.
                     new Allowed("BuiltIn", "\"ceph\"", "\"ceph-daemons\""),
                     new Allowed(

@@ -43,7 +43,7 @@ public final class Leadership implements AutoCloseable {
     }
 
     /**
-     * Starts to stand for election; does not wait. The client stays the caller's.
+     * Starts to stand for election; does not wait. The caller closes the client.
      *
      * @param canLead whether this instance could do a leader's work; while it cannot, it leaves the
      *     lease to others

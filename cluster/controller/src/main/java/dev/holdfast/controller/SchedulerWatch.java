@@ -61,7 +61,7 @@ public final class SchedulerWatch implements AutoCloseable {
         this.lease = lease;
     }
 
-    /** Starts to poll a Lease. The client stays the caller's. */
+    /** Starts to poll a Lease. The caller closes the client. */
     public static SchedulerWatch start(KubernetesClient client, String namespace, String name) {
         SchedulerWatch watch =
                 new SchedulerWatch(

@@ -26,7 +26,7 @@ public final class WaitingPods {
     private final KubernetesClient client;
     private final Clock clock;
 
-    /** The client stays the caller's. */
+    /** The caller closes the client. */
     public WaitingPods(KubernetesClient client, Clock clock) {
         this.client = client;
         this.clock = clock;

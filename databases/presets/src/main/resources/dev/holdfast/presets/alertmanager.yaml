@@ -15,5 +15,5 @@ roles:
   - from:
     - when: volumes is 0
       says: >-
-        no claim, the silences are lost with the last pod. To keep them, set spec.storage of the Alertmanager.
+        no PVC, the silences are lost with the last pod. To keep them, set spec.storage of the Alertmanager.
         If they may be lost, add the annotation holdfast.dev/data=none to its spec.podMetadata

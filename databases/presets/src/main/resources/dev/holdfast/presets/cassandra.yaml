@@ -2,7 +2,7 @@ name: cassandra
 database: Cassandra (cass-operator)
 each: [cassandra.datastax.com/cluster, cassandra.datastax.com/datacenter]
 budgets:
-  off: annotate the CassandraDatacenter with cassandra.datastax.com/disable-pdb-creation=true, and delete the budget
+  off: annotate the CassandraDatacenter with cassandra.datastax.com/disable-pdb-creation=true, and delete the PDB
 # Only Ready pods become seeds, so an empty one must stream first (cass-operator, reconcile_racks.go; cassandra, topo_changes.adoc).
 unfilled: 'false'
 roles:

@@ -17,5 +17,5 @@ roles:
     replication: {factor: <members>}
     survive: [{lose: {zone: 1}}, {lose: {node: 1}}]
   read:
-  - assumed: A majority elects the leader. A server whose pod is gone is known by its claim.
+  - assumed: A majority elects the leader. A server whose pod is gone is known by its PVC.
     from: [{path: spec.zookeeper.replicas, says: "servers: <value>", role: {replication: {factor: <value at least members>}}}]

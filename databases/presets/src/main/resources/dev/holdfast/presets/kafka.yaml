@@ -40,7 +40,7 @@ budgets:
 # An empty disk is formatted under the old node id (strimzi, kafka_run.sh), and its replicas catch up (kafka, docs/design/design.md).
 unfilled: 'false'
 roles:
-- assumed: A majority of the controllers elects the leader. A node whose pod is gone is known by its claim.
+- assumed: A majority of the controllers elects the leader. A node whose pod is gone is known by its PVC.
   role:
     name: controllers
     selector: {matchLabels: {strimzi.io/controller-role: "true"}}

@@ -85,4 +85,4 @@ roles:
   role: {name: set-4, members: {ordinals: <3 * width>-<4 * width - 1>}, replication: *unread}
   read: *set
 doubts:
-- {when: not lastEnd below 4 * width, because: only the first 4 groups of its servers are judged}
+- {when: not lastEnd below 4 * width, because: only the first 4 groups of its servers are checked}

@@ -18,5 +18,5 @@ roles:
   - from:
     - when: volumes is 0
       says: >-
-        no claim, an eviction deletes the results that the pod has not uploaded. To keep them, set spec.storage of the
+        no PVC, an eviction deletes the results that the pod has not uploaded. To keep them, set spec.storage of the
         ThanosRuler. If they may be lost, add the annotation holdfast.dev/data=none to its spec.podMetadata

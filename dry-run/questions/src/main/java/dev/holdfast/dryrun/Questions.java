@@ -427,7 +427,7 @@ public final class Questions {
         List<String> missing = Unread.causes(unread.stream().filter(Unread::needed).toList());
         if (!missing.isEmpty()) {
             throw new Unanswerable(
-                    Cause.UNREAD, String.join(", ", missing) + ", so the answer could be wrong");
+                    Cause.UNREAD, String.join(", ", missing) + ", so the result could be wrong");
         }
     }
 }

@@ -86,8 +86,7 @@ final class NoHarmTest {
 
         assertThat(Reason.withFixes(evict("kv-0").reasons()))
                 .contains(
-                        "a scale-down removed",
-                        "delete the claim data-kv-3, which cannot be undone");
+                        "a scale-down removed", "delete the PVC data-kv-3, which cannot be undone");
     }
 
     @Test

@@ -259,7 +259,7 @@ public final class UnknownRemedies {
                     "the storage system does not list volume %s. If the volume was deleted there, delete %sthe PersistentVolume; otherwise add its objects to the dump"
                             .formatted(
                                     volume.name(),
-                                    claim == null ? "" : "the claim " + claim + " and "));
+                                    claim == null ? "" : "the PVC " + claim + " and "));
         }
         return new Remedy.InWords(
                 "let Holdfast read the storage system of volume %s: add its objects to the dump, or name and check its server"

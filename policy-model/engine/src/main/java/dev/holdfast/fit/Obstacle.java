@@ -89,8 +89,9 @@ public record Obstacle(
             case VolumeLimit -> "the node can attach no more volumes of " + subject;
             case NoFreeVolume ->
                     "no free PersistentVolume of StorageClass " + subject + " fits there";
-            case StorageFull -> "StorageClass " + subject + " has no room for its volume there";
-            case VolumeUnavailable -> "the volume of claim " + subject + " cannot be mounted now";
+            case StorageFull ->
+                    "StorageClass " + subject + " has no free space for its volume there";
+            case VolumeUnavailable -> "the volume of PVC " + subject + " cannot be mounted now";
             case TooSmall -> "the node has too little " + subject;
             case Taint -> "the pod does not tolerate a taint of the node";
             case NodeAffinity ->
@@ -131,7 +132,7 @@ public record Obstacle(
                             + " on "
                             + node
                             + ", or ask for a smaller volume";
-            case VolumeUnavailable -> "make the volume of claim " + subject + " available";
+            case VolumeUnavailable -> "make the volume of PVC " + subject + " available";
             case TooSmall -> "ask for less " + subject;
             case Taint ->
                     subject.isEmpty()

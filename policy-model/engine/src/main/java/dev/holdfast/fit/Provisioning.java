@@ -70,7 +70,7 @@ public final class Provisioning {
                         || DISKS.matcher(driver).find())) {
             return Optional.of(
                     whether
-                            + "a volume for several nodes (ReadWriteMany or ReadOnlyMany), as claim "
+                            + "a volume for several nodes (ReadWriteMany or ReadOnlyMany), as PVC "
                             + claim.name()
                             + " asks");
         }

@@ -253,7 +253,10 @@ final class VolumeRoom {
                                 ? "it makes no volumes, and none is free"
                                 : "no CSIStorageCapacity tells it";
                 unchecked.add(
-                        "where StorageClass " + claim.storageClass.name() + " has room: " + why);
+                        "where StorageClass "
+                                + claim.storageClass.name()
+                                + " has free space: "
+                                + why);
             }
         }
         return unchecked.stream();
@@ -271,7 +274,7 @@ final class VolumeRoom {
                                                 .isPresent())
                         .count()
                 > unboundClaims.stream().filter(this::isKnown).count()) {
-            assumed.add("The storage has room for new volumes on the chosen nodes.");
+            assumed.add("The storage has free space for new volumes on the chosen nodes.");
         }
         if (!facts.has(ListedFact.VolumeLimits.class)
                 && UsableNodes.drivers(view, pod).stream()

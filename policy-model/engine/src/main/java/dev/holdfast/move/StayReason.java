@@ -55,7 +55,7 @@ public record StayReason(PodState pod, Cause cause, List<String> better, List<Re
                 + switch (cause) {
                     case NO_GAIN -> " would not make the database safer on another node";
                     case NOT_RUNNING -> " is not running";
-                    case TOO_MUCH_WORK -> " was not judged, since its policy has too many members";
+                    case TOO_MUCH_WORK -> " was not checked, since its policy has too many members";
                     case VOLUME_CANNOT_FOLLOW -> " has a volume that cannot follow it to " + there;
                     case DELETES_DATA -> " would lose its data on the way to " + there;
                     case CHANGES_RACK -> " would change its rack on " + there;

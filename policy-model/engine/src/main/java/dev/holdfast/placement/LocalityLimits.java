@@ -108,7 +108,7 @@ public final class LocalityLimits {
         Optional<ClaimState> restoring = Restore.claimOf(view, pod);
         List<DataVolume> required = PodLocality.required(view, pod);
         if (restoring.isPresent()) {
-            return "until Stork has restored the claim " + restoring.get().name();
+            return "until Stork has restored the PVC " + restoring.get().name();
         }
         if (required.isEmpty()) {
             return "for a node where the storage system of its volumes serves";
@@ -127,13 +127,14 @@ public final class LocalityLimits {
     public ToDo wayOut() {
         if (Restore.claimOf(view, pod).isPresent()) {
             return ToDo.of(
-                    "wait for the restore. If it does not end, delete the VolumeSnapshotRestore, and then remove the claim's annotation "
+                    "wait for the restore. If it does not end, delete the VolumeSnapshotRestore, and then remove the PVC's annotation "
                             + StorkKey.RESTORING);
         }
         if (PodLocality.required(view, pod).isEmpty()) {
-            return ToDo.of("bring the storage system back, or make room on a node where it serves");
+            return ToDo.of(
+                    "bring the storage system back, or free up CPU and memory on a node where it serves");
         }
-        String text = "make room beside a copy, or add a copy";
+        String text = "free up CPU and memory on a node with a copy, or add a copy";
         return pod.isPending() && pod.created() > 0
                 ? ToDo.of(
                         text + ", or let this pod run remote",

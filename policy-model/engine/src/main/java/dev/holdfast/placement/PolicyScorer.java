@@ -73,8 +73,8 @@ record PolicyScorer(List<PolicyPlacement> policies, IntPredicate refused) implem
 
     private static String sentence(PlaceValue.GoalValue goal) {
         return switch (goal.result()) {
-            case HOLD -> goal.goal().text() + ": holds, " + goal.margin() + " to spare";
-            case FAIL -> goal.goal().text() + ": fails, " + -goal.margin() + " short";
+            case HOLD -> goal.goal().text() + ": tolerated, with a margin of " + goal.margin();
+            case FAIL -> goal.goal().text() + ": not tolerated, " + -goal.margin() + " short";
             case UNKNOWN -> goal.goal().text() + ": unknown";
         };
     }

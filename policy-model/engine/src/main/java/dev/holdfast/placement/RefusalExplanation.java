@@ -152,7 +152,7 @@ final class RefusalExplanation {
         return List.of(
                 place(topology, id, best, bestNode) + " " + value.advantageOver(here),
                 wait,
-                "or free room on the better nodes");
+                "or free up CPU and memory on the better nodes");
     }
 
     /** The outermost domain in which two nodes differ, or the node itself. */

@@ -4,7 +4,11 @@ import dev.holdfast.quorum.ReplicaGroup.Measure;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Which members can restart elsewhere together after a failure. */
+/**
+ * Which members can restart elsewhere together after a failure.
+ *
+ * <p>Several members can move at once, but not to a node that they may not share.
+ */
 public final class Failover {
     /** Tries before the best way that was found has to do. */
     private static final int BUDGET = 5_000;

@@ -12,6 +12,9 @@ import java.util.stream.IntStream;
  * 0/3/3 members in three zones to 2/2/2, the first move leaves it as it is. Each part is a count,
  * so no series of ever smaller shortfalls is endless.
  *
+ * <p>With {@code moveBack}, placement uses the same comparison among otherwise equal nodes, so that
+ * an evicted member does not return to the zone that it left.
+ *
  * @param missing the units that the worst failure leaves too few; 0 if the goal holds
  * @param peaks for each domain that the goal loses, outermost first; empty if it holds
  */

@@ -10,6 +10,9 @@ import java.util.List;
  * The failure of a given size that takes most of a group, by branch and bound: what the loss of
  * several values takes together is never more than the sum of what each can take alone. Values that
  * can take the most are tried first, so the first try is usually the worst.
+ *
+ * <p>More failures never raise a margin, so only failures of the size that the goal names are
+ * checked.
  */
 final class WorstFailure {
     /**

@@ -34,7 +34,7 @@ public interface BudgetRemedy extends Remedy {
     record LoosenBudget(String namespace, String budget) implements BudgetRemedy {
         @Override
         public String action() {
-            return "let the budget allow one eviction: raise maxUnavailable, lower minAvailable, or run more pods than minAvailable; if an operator owns the budget, do that in the operator's resource"
+            return "let the PDB allow one eviction: raise maxUnavailable, lower minAvailable, or run more pods than minAvailable; if an operator owns the PDB, do that in the operator's resource"
                     + Kubectl.OR_COMMIT;
         }
 
@@ -48,7 +48,7 @@ public interface BudgetRemedy extends Remedy {
     record EvictUnready(String namespace, String budget) implements BudgetRemedy {
         @Override
         public String action() {
-            return "repair its pods, or let the budget evict those that are not Ready"
+            return "repair its pods, or let the PDB allow the eviction of those that are not Ready"
                     + Kubectl.OR_COMMIT;
         }
 
@@ -66,7 +66,7 @@ public interface BudgetRemedy extends Remedy {
     record LeaveToOperator() implements BudgetRemedy {
         @Override
         public String action() {
-            return "an operator keeps this budget, so leave it as it is; the operator's manual says when it lets a pod go";
+            return "an operator keeps this PDB, so leave it as it is; the operator's manual says when it allows an eviction";
         }
     }
 
@@ -74,7 +74,7 @@ public interface BudgetRemedy extends Remedy {
     record AwaitOperator() implements BudgetRemedy {
         @Override
         public String action() {
-            return "leave the budget as it is; a drain tries again until the operator has lifted it";
+            return "leave the PDB as it is; a drain tries again until the operator has lifted it";
         }
     }
 
@@ -104,7 +104,7 @@ public interface BudgetRemedy extends Remedy {
     record KeepOneBudget(String namespace) implements BudgetRemedy {
         @Override
         public String action() {
-            return "Kubernetes evicts no pod that has several budgets, so let only one select it";
+            return "Kubernetes evicts no pod that has several PDBs, so let only one select it";
         }
 
         @Override

@@ -58,9 +58,7 @@ public interface FactRemedy extends Remedy {
     record ReadClaim(String namespace, String claim) implements FactRemedy {
         @Override
         public String action() {
-            return "add pvc and pv to the dump, or check that claim "
-                    + claim
-                    + " is there and bound";
+            return "add pvc and pv to the dump, or check that PVC " + claim + " is there and bound";
         }
 
         @Override

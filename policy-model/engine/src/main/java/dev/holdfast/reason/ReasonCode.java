@@ -91,7 +91,9 @@ public enum ReasonCode {
     /** No policy covers the pod. */
     NO_POLICY("HF4004", "no policy covers the pod"),
     /** A StatefulSet would be too small, or lose data for good. */
-    SCALE_DOWN("HF4005", "data or a goal would be lost with fewer replicas"),
+    SCALE_DOWN(
+            "HF4005",
+            "with fewer replicas, the database would lose data or tolerate fewer failures"),
     /** Annotations that are to let a pod go do not. */
     EXEMPTION_INVALID("HF4006", "the pod's may-go annotations are not valid"),
     /** A PodDisruptionBudget stands in the way; the policy does not. */

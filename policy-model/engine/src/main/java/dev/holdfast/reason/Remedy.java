@@ -237,9 +237,9 @@ public interface Remedy {
             implements Remedy {
         @Override
         public String action() {
-            String delete = "delete the claim %s, which cannot be undone".formatted(names(claims));
+            String delete = "delete the PVC %s, which cannot be undone".formatted(names(claims));
             return scaledAway
-                    ? "a scale-down removed %s, and a claim counts as a member; scale up again, or take the member out of the database and %s"
+                    ? "a scale-down removed %s, and a PVC counts as a member; scale up again, or take the member out of the database and %s"
                             .formatted(names(members), delete)
                     : "%s; for a member that has left the database for good, %s"
                             .formatted(new WaitForMembers(members).action(), delete);
@@ -309,7 +309,7 @@ public interface Remedy {
     record KeepDataOnClaim(String member) implements Remedy {
         @Override
         public String action() {
-            return "the data of %s goes with its pod, so move it to a claim that stays first"
+            return "the data of %s is deleted with its pod, so move it to a PVC that stays first"
                     .formatted(member);
         }
     }

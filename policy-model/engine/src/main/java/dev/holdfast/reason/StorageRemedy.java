@@ -154,7 +154,7 @@ public sealed interface StorageRemedy extends Remedy {
 
         @Override
         public String action() {
-            return (hasClaim ? "start a pod with the claim" : "attach the volume in " + system)
+            return (hasClaim ? "start a pod with the PVC" : "attach the volume in " + system)
                     + ", or "
                     + setting;
         }
@@ -196,13 +196,13 @@ public sealed interface StorageRemedy extends Remedy {
         @Override
         public String cause() {
             if (wiped.isEmpty()) {
-                return "%s may have filled the copy on %s from a wiped one"
+                return "%s may have rebuilt the copy on %s from a wiped one"
                         .formatted(system, Remedy.names(newer));
             }
             return "%s still counts the wiped copy on %s".formatted(system, Remedy.names(wiped))
                     + (newer.isEmpty()
                             ? ""
-                            : ", and may have filled the copy on %s from it"
+                            : ", and may have rebuilt the copy on %s from it"
                                     .formatted(Remedy.names(newer)));
         }
 
@@ -261,8 +261,8 @@ public sealed interface StorageRemedy extends Remedy {
         @Override
         public String action() {
             return move.isPresent()
-                    ? "give its member a new claim, which the other members then fill"
-                    : "restore the volume from a backup, or delete it with its claim to start empty";
+                    ? "give its member a new PVC, so that it resyncs from the other members"
+                    : "restore the volume from a backup, or delete it with its PVC to start empty";
         }
 
         @Override
@@ -343,7 +343,7 @@ public sealed interface StorageRemedy extends Remedy {
                             system,
                             names.size() == 1
                                     ? ""
-                                    : ". Then ask again, because the same goes for "
+                                    : ". Then check again, because the same goes for "
                                             + Remedy.names(names.subList(1, names.size())));
         }
 
@@ -381,7 +381,7 @@ public sealed interface StorageRemedy extends Remedy {
                                                                                 case FULL ->
                                                                                         " has full disks";
                                                                                 case BOOKED ->
-                                                                                        " has no room left to promise";
+                                                                                        " has allocated all its disk space";
                                                                                 case UNREADY ->
                                                                                         " has no disk that is ready";
                                                                             })
@@ -391,7 +391,7 @@ public sealed interface StorageRemedy extends Remedy {
 
         @Override
         public String action() {
-            return "give %s a node that takes copies: add one, allow scheduling on one, or make room on its disks"
+            return "give %s a node that takes copies: add one, allow scheduling on one, or free up space on its disks"
                     .formatted(system);
         }
     }

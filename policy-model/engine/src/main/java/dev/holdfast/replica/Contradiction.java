@@ -145,7 +145,7 @@ public final class Contradiction {
 
     /** Returns the clause that explains the contradiction to a user. */
     static String cause(PodState pod, DataVolume data) {
-        return "pod %s is Ready, although the volume of its claim %s seems unusable"
+        return "pod %s is Ready, although the volume of its PVC %s seems unusable"
                 .formatted(pod.name(), data.mount().claim());
     }
 }

@@ -215,7 +215,7 @@ public final class CopyPlaces {
                     words(
                             "give %s a disk in %s with the tags and the type that the volume selects",
                             node);
-            case FULL -> words("make room on the disks of %s in %s", node);
+            case FULL -> words("free up space on the disks of %s in %s", node);
             case EXCLUDED ->
                     node.schedulable()
                             ? Optional.empty()
@@ -224,7 +224,7 @@ public final class CopyPlaces {
             case CLOSED ->
                     switch (closure(node)) {
                         case OFF -> words("allow scheduling on %s in %s", node);
-                        case FULL, BOOKED -> words("make room on the disks of %s in %s", node);
+                        case FULL, BOOKED -> words("free up space on the disks of %s in %s", node);
                         case UNREADY -> words("give %s a disk that is ready in %s", node);
                         case null -> words("let %2$s put new copies on %1$s", node);
                     };

@@ -290,7 +290,7 @@ public record DataVolume(
     /** Returns a clause that says why the place of the data is unknown, or null if it is known. */
     public @Nullable String unknownCause() {
         if (claim == null) {
-            return "claim " + mount.claim() + " is not in the data that was read";
+            return "PVC " + mount.claim() + " is not in the data that was read";
         }
         if (claim.volume().isEmpty()) {
             return null;

@@ -17,6 +17,9 @@ import java.util.Optional;
  * <p>This applies only to policies that Holdfast generated from a preset, where the workload's spec
  * says who the members are. A policy that a user wrote may expect more members than the workload
  * has.
+ *
+ * <p>A PVC beyond the size of an operator's pool, or of a pool that is gone, has left only if its
+ * number is higher than every pod's, and the pool has no surplus pods.
  */
 public final class FormerMembers {
     private FormerMembers() {}

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A member that has lost its data looks the same as a new one. Only {@code newMembers} in the
  * policy's status proves that a member is new. Without that proof, it only {@link #mayBeNew}.
+ *
+ * <p>A member may be new if it has no bound volume, or if its pod was never Ready and its PVCs are
+ * as young as the pod. It counts as down instead if the view lacks its StatefulSet.
  */
 final class JoiningMembers {
     static final JoiningMembers NONE = new JoiningMembers();

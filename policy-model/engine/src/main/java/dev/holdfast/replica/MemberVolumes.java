@@ -268,7 +268,7 @@ final class MemberVolumes {
         if (!data.isListed()) {
             return copy.places().on(node).isNo()
                     ? unknownPlace(
-                            "%s takes no copy of claim %s".formatted(node.name(), copy.claim()))
+                            "%s takes no copy of PVC %s".formatted(node.name(), copy.claim()))
                     : null;
         }
         return copy.after(node)

@@ -11,6 +11,10 @@ import java.util.stream.Stream;
 /**
  * Tells whether a node could take a pod if it were empty. A pod that asks for a GPU, for example,
  * cannot fail over to a node without one.
+ *
+ * <p>A resource that the node lacks counts as 0, unless a DeviceClass provides it. This check, like
+ * that of the template's {@code nodeName}, affects only results about failures, not placements or
+ * evictions.
  */
 public final class NodeSize {
     private NodeSize() {}

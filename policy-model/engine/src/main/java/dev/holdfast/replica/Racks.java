@@ -23,6 +23,12 @@ import java.util.stream.Stream;
  *
  * <p>A member's rack comes from a pod label, or else from a failure domain of its node, such as the
  * zone. Racks matter only where the database chooses the holders ({@code by: Any}).
+ *
+ * <p>A missing member's rack is unknown unless a label or a volume shows it. A goal then holds if
+ * it holds for every possible rack, and fails if it fails with the member in a rack of its own. A
+ * scheduled pod that has never been Ready may also be in any rack; its goals fail only if they fail
+ * with the pod in its node's rack. If no node has the label of the racks' domain, the racks are
+ * unknown.
  */
 final class Racks {
     private final RoleContext context;

@@ -203,8 +203,7 @@ public record VolumeInUse(String claim, PodState user, NodeState node, boolean a
 
     /** Returns the clause that tells a user which pod uses the volume, and where. */
     public String text() {
-        return "pod %s uses the volume of claim %s on %s"
-                .formatted(user.name(), claim, node.name());
+        return "pod %s uses the volume of PVC %s on %s".formatted(user.name(), claim, node.name());
     }
 
     /**

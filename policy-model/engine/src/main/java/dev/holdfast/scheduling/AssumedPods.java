@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The cache is bounded, lives in the memory of one instance, and is safe for concurrent use. The
  * guard never relies on it: its ledger is the durable record.
+ *
+ * <p>A pod with locality is assumed on its preferred node until its binding is seen, for at most 5
+ * s.
  */
 public final class AssumedPods {
     private static final int MAX_ENTRIES = 4096;

@@ -73,7 +73,7 @@ public record MissingScheduler(PodState pod, boolean certain, boolean enforced, 
         if (pod.labels().containsKey(WellKnown.VELERO_RESTORE)) {
             return ToDo.of(
                     start
-                            + ", or restore the pod again with schedulerName: default-scheduler. Do not delete only the pod: Velero may not have filled its volume yet");
+                            + ", or restore the pod again with schedulerName: default-scheduler. Do not delete only the pod: Velero may not have restored its volume yet");
         }
         if (pod.owner().isEmpty() || pod.isOwnedBy("Job")) {
             return ToDo.of(
@@ -90,7 +90,7 @@ public record MissingScheduler(PodState pod, boolean certain, boolean enforced, 
                         + (enforced
                                 ? ". Or set its policy to Warn, if Holdfast is still installed, and"
                                 : ", or")
-                        + " delete the pod. Once the scheduler has been away for 30 s, a new pod keeps the scheduler of its template",
+                        + " delete the pod. Once the scheduler has been down for 30 s, a new pod keeps the scheduler of its template",
                 Kubectl.delete(pod.namespace(), pod.name()));
     }
 }

@@ -16,6 +16,10 @@ import java.util.stream.IntStream;
  * Decides which nodes admission pins a member to, and when the leader recreates a pending member
  * because its {@linkplain DataPins pins} are outdated. Both ask here, so the new pod's pins are
  * current.
+ *
+ * <p>The leader deletes such a pod only if it is unschedulable and no node is reserved for it. The
+ * pins are also outdated if the policy no longer needs any. Nodes that the pod template or another
+ * webhook named are not pins.
  */
 public final class PinnedMembers {
     private PinnedMembers() {}

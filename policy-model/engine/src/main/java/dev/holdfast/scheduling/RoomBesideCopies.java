@@ -119,12 +119,12 @@ public final class RoomBesideCopies {
         return Optional.of(
                 Reason.of(
                         ReasonCode.STAYS_PENDING,
-                        "%s would stay Pending once the autoscaler deletes %s: its locality is Required, and no other node with a current copy has room for it"
+                        "%s would stay Pending once the autoscaler deletes %s: its locality is Required, and no other node with a current copy has free capacity for it"
                                 .formatted(pod.key(), pod.node().orElseThrow()),
                         targets.isEmpty()
-                                ? "add a copy on a node with room"
-                                : "make room on "
+                                ? "add a copy on a node with free capacity"
+                                : "free up CPU and memory on "
                                         + targets.getFirst().name()
-                                        + ", or add a copy on a node with room"));
+                                        + ", or add a copy on a node with free capacity"));
     }
 }

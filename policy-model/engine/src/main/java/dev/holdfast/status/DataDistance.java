@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** How far a pod is from a current copy of its volumes. The farthest volume counts. */
 public enum DataDistance {
-    BESIDE("beside a copy"),
+    BESIDE("local"),
     ZONE("in a copy's zone"),
     REMOTE("remote");
 

@@ -31,8 +31,8 @@ final class LostData {
         }
         String advice =
                 othersHaveData.getAsBoolean()
-                        ? "Delete claim %s and then the pod, so that it starts empty"
-                        : "Keep claim %s: no other member is known to have that data. If a node still has the disk, "
+                        ? "Delete PVC %s and then the pod, so that it starts empty"
+                        : "Keep PVC %s: no other member is known to have that data. If a node still has the disk, "
                                 + (data.isListed()
                                         ? "add it to the storage system again"
                                         : "make a PersistentVolume for it that names this node")

@@ -85,7 +85,7 @@ public enum RemainingService {
     private DatabaseHealth ask(ClusterView view, DatabaseNeed need) {
         @Nullable PolicyMembers policy = view.policy(need.policy()).orElse(null);
         if (policy == null) {
-            return DatabaseHealth.unknown(List.of(need.text() + ": no policy judges it"));
+            return DatabaseHealth.unknown(List.of(need.text() + ": no policy covers it"));
         }
         DatabaseHealth its = alone(view, policy, neededRoles(view, policy, need), false);
         if (its.result() == Result.UNKNOWN) {

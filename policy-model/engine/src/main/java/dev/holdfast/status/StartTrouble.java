@@ -138,7 +138,7 @@ public record StartTrouble(
 
     /** For people, as a clause that begins with the pod. */
     public String text() {
-        String volume = "the volume of claim " + claim;
+        String volume = "the volume of PVC " + claim;
         return pod.key()
                 + (obstacle().isPresent() ? " may run on no node: " : " does not start: ")
                 + switch (kind) {
@@ -154,16 +154,16 @@ public record StartTrouble(
                     case NOBODY_ATTACHES ->
                             "%s is down, so nothing attaches %s".formatted(subject, volume);
                     case LOST_CLAIM ->
-                            "claim %s is Lost, because its PersistentVolume is gone or taken"
+                            "PVC %s is Lost, because its PersistentVolume is gone or taken"
                                     .formatted(claim);
-                    case DELETED_CLAIM -> "claim %s is being deleted".formatted(claim);
+                    case DELETED_CLAIM -> "PVC %s is being deleted".formatted(claim);
                     case RELEASED_VOLUME -> released(claim, subject);
-                    case NO_VOLUME -> "claim %s waits, because %s".formatted(claim, subject);
+                    case NO_VOLUME -> "PVC %s waits, because %s".formatted(claim, subject);
                     case NAMED_NODE ->
-                            "claim %s waits for a scheduler to choose a node, and the pod has a nodeName"
+                            "PVC %s waits for a scheduler to choose a node, and the pod has a nodeName"
                                     .formatted(claim);
                     case NO_CLASS ->
-                            "claim %s has no volume, and %s"
+                            "PVC %s has no volume, and %s"
                                     .formatted(
                                             claim,
                                             subject.isEmpty()
@@ -181,7 +181,7 @@ public record StartTrouble(
                             "%s is on a node that is gone or fenced%s"
                                     .formatted(volume, subject.isEmpty() ? "" : ": " + subject);
                     case UNBOUND ->
-                            "claim %s has no volume yet, and its StorageClass does not wait for a pod"
+                            "PVC %s has no volume yet, and its StorageClass does not wait for a pod"
                                     .formatted(claim);
                     case OLD_TEMPLATE ->
                             "its template is outdated, and a StatefulSet may wait for it to be Ready before it replaces it";
@@ -203,14 +203,14 @@ public record StartTrouble(
 
     /** Says that a claim cannot bind the volume that it names, as a clause. */
     public static String released(String claim, String volume) {
-        return "claim %s names the volume %s, which is Released and still refers to a deleted claim"
+        return "PVC %s names the volume %s, which is Released and still refers to a deleted PVC"
                 .formatted(claim, volume);
     }
 
     /** Returns how a claim gets a volume that is Released. */
     public static ToDo reserve(String volume, String namespace, String claim) {
         return ToDo.of(
-                "if the data of %s is meant for this claim, reserve the volume for it"
+                "if the data of %s is meant for this PVC, reserve the volume for it"
                         .formatted(volume),
                 Kubectl.reserveVolume(volume, namespace, claim));
     }
@@ -231,24 +231,24 @@ public record StartTrouble(
                                     .formatted(subject));
             case NOBODY_ATTACHES -> ToDo.of("bring back a majority of the pods of " + subject);
             case LOST_CLAIM ->
-                    ToDo.of("recreate its PersistentVolume, or restore the data into a new claim");
+                    ToDo.of("recreate its PersistentVolume, or restore the data into a new PVC");
             case DELETED_CLAIM ->
                     ToDo.of(
-                            "see which pod or finalizer still holds the claim",
+                            "see which pod or finalizer still holds the PVC",
                             Kubectl.of(pod.namespace(), "describe", "pvc", claim));
             case RELEASED_VOLUME -> reserve(subject, pod.namespace(), claim);
             case NO_VOLUME -> CORRECT_CLASS;
             case NAMED_NODE -> WITHOUT_NODE_NAME;
             case NO_CLASS ->
                     ToDo.of(
-                            "create a PersistentVolume for the claim, or recreate it with a StorageClass that exists");
+                            "create a PersistentVolume for the PVC, or recreate it with a StorageClass that exists");
             case NO_DRIVER -> ToDo.of("install the CSI driver " + subject);
             case NO_TAGGED_DISK -> ToDo.of(unplaced.orElseThrow().tagsRemedy());
             case NO_DISK -> ToDo.of(unplaced.orElseThrow().roomRemedy());
-            case LOST_DISK -> ToDo.of("bring that node back, or restore the data into a new claim");
+            case LOST_DISK -> ToDo.of("bring that node back, or restore the data into a new PVC");
             case UNBOUND ->
                     ToDo.of(
-                            "read in the claim's events why it gets no volume",
+                            "read in the PVC's events why it gets no volume",
                             Kubectl.of(pod.namespace(), "describe", "pvc", claim));
             case OLD_TEMPLATE ->
                     ToDo.of(

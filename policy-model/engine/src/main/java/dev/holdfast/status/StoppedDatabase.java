@@ -65,7 +65,7 @@ public record StoppedDatabase(List<String> claims) {
                         ? ""
                         : ", and its data is on the %s %s"
                                 .formatted(
-                                        claims.size() == 1 ? "claim" : "claims",
+                                        claims.size() == 1 ? "PVC" : "PVCs",
                                         Wording.names(claims)));
     }
 }

@@ -221,7 +221,7 @@ public final class Wording {
         return claims.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "the members that a scale-down removed have left the database, although their claims are still there: "
+                        "the members that a scale-down removed have left the database, although their PVCs are still there: "
                                 + names(claims));
     }
 

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A pod that Velero restores from a backup waits longer, because its owner and its policy are
  * restored after it.
+ *
+ * <p>The deadline is stored on the pod, so a new leader ends the wait on time. When it ends the
+ * wait, the leader also adds the member's labels.
  */
 public final class PolicyWait {
     /** No pod of a new database waits longer. */

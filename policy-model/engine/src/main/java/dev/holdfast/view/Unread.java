@@ -122,7 +122,7 @@ public record Unread(
 
     /** The sentence for one cause of {@link #hiding}. */
     public static String mayHide(String cause) {
-        return "Databases may be missing from this answer: " + cause + ".";
+        return "Databases may be missing from this result: " + cause + ".";
     }
 
     /** Returns the distinct texts of some entries. */

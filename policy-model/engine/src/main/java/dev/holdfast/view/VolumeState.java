@@ -47,7 +47,7 @@ public record VolumeState(
      * Begins the name of a planned volume, which then reads well after "volume". No real name has a
      * space.
      */
-    private static final String PLANNED = "of claim ";
+    private static final String PLANNED = "of PVC ";
 
     private static final Set<String> CLOUD_SERVICES =
             Set.of(

@@ -270,7 +270,7 @@ record PodFixes(ClusterView view, NodeFit room, PodState pod, Instant now) {
             return Stream.of(
                     new Step(
                             ToDo.of(
-                                    "remove the podAntiAffinity, or give each pod a claim of its own: it shares a ReadWriteOnce volume with "
+                                    "remove the podAntiAffinity, or give each pod a PVC of its own: it shares a ReadWriteOnce volume with "
                                             + key),
                             without(other)));
         }

@@ -120,7 +120,7 @@ public record RemoteCause(Kind kind, String subject, Optional<Obstacle> obstacle
     private String clause() {
         return switch (kind) {
             case MISSED_WEBHOOK ->
-                    "it has missed Holdfast's webhook, so %s placed it alone. Holdfast was away or slow, or the claim came after the pod"
+                    "it has missed Holdfast's webhook, so %s placed it alone. Holdfast was down or slow, or the PVC came after the pod"
                             .formatted(subject);
             case OTHER_SCHEDULER -> "its scheduler %s does not ask Holdfast".formatted(subject);
             case NOT_ASKED ->
@@ -135,7 +135,7 @@ public record RemoteCause(Kind kind, String subject, Optional<Obstacle> obstacle
             case SIBLINGS -> "the pod would be closer to its other replicas";
             case POLICY -> "its policy does not prefer that node to the present one";
             case NOT_CHOSEN ->
-                    "kube-scheduler found no room or preferred another node, or the copy was not yet current";
+                    "kube-scheduler found no free capacity there or preferred another node, or the copy was not yet current";
         };
     }
 }

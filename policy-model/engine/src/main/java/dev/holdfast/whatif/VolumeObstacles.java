@@ -40,7 +40,7 @@ final class VolumeObstacles {
                 .findFirst()
                 .map(claim ->
                         ToDo.of(
-                                "claim %s waits for a volume on node %s, which does not exist; remove that choice"
+                                "PVC %s waits for a volume on node %s, which does not exist; remove that choice"
                                         .formatted(
                                                 claim.name(), claim.selectedNode().orElseThrow()),
                                 Kubectl.annotate(
@@ -62,7 +62,7 @@ final class VolumeObstacles {
                 if (!hosts.isEmpty()) {
                     return Optional.of(
                             ToDo.of(
-                                    "keep claim %s: its data is on %s, and the node affinity of PersistentVolume %s matches no node. %s"
+                                    "keep PVC %s: its data is on %s, and the node affinity of PersistentVolume %s matches no node. %s"
                                             .formatted(
                                                     data.mount().claim(),
                                                     Remedy.names(hosts),
@@ -95,7 +95,7 @@ final class VolumeObstacles {
                 ? Optional.empty()
                 : Optional.of(
                         ToDo.of(
-                                "no node can attach the volumes of the claims %s together; copy the data to volumes in one place"
+                                "no node can attach the volumes of the PVCs %s together; copy the data to volumes in one place"
                                         .formatted(
                                                 Remedy.names(
                                                         tied.stream()

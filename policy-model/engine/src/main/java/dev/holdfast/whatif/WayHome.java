@@ -47,7 +47,7 @@ public sealed interface WayHome {
         BATCH("its restartPolicy is not Always, so it may lose its work"),
         COPY_COMES("its storage system is bringing the data there"),
         MACHINE("it runs a virtual machine, which KubeVirt can migrate"),
-        EPHEMERAL("an ephemeral claim is deleted with it"),
+        EPHEMERAL("an ephemeral PVC is deleted with it"),
         SHARED("another pod uses its volume"),
         OTHER_SCHEDULER("its scheduler does not ask Holdfast"),
         NOT_ASKED("kube-scheduler gets no answer from Holdfast now"),

@@ -97,7 +97,7 @@ class DatabaseStopTest {
         assertThat(scale(0, EvictionCaller.PERSON).allowed()).isTrue();
         assertThat(scale(0, EvictionCaller.PERSON).warnings())
                 .containsExactly(
-                        "StatefulSet db stops: its claims keep the data, and ns/p may be down until its members run again");
+                        "StatefulSet db stops: its PVCs keep the data, and ns/p may be down until its members run again");
         assertThat(scale(1, NAMED).allowed()).isFalse();
     }
 
@@ -116,23 +116,23 @@ class DatabaseStopTest {
         cluster.ephemeral("db-2");
         assertThat(whyNoStop())
                 .containsExactly(
-                        "this does not count as stopping the database: claim data-db-2 goes with its pod");
+                        "this does not count as stopping the database: PVC data-db-2 is deleted with its pod");
         assertThat(scale(0, NAMED).allowed()).isFalse();
 
         cluster.db("db-2@c1").mount("db-2", "db-2-data");
         assertThat(whyNoStop())
                 .containsExactly(
-                        "this does not count as stopping the database: claim db-2-data goes with its pod");
+                        "this does not count as stopping the database: PVC db-2-data is deleted with its pod");
 
         cluster.db("db-2@c1").mount("db-2", "unread");
         assertThat(whyNoStop())
                 .containsExactly(
-                        "this does not count as stopping the database: claim unread is not known");
+                        "this does not count as stopping the database: PVC unread is not known");
 
         cluster.db("db-2@c1");
         assertThat(whyNoStop())
                 .containsExactly(
-                        "this does not count as stopping the database: db-2 has no claim for its data");
+                        "this does not count as stopping the database: db-2 has no PVC for its data");
     }
 
     @Test
@@ -154,7 +154,7 @@ class DatabaseStopTest {
 
         assertThat(whyNoStop())
                 .containsExactly(
-                        "this does not count as stopping the database: Kubernetes would delete the claims");
+                        "this does not count as stopping the database: Kubernetes would delete the PVCs");
         assertThat(scale(0, NAMED).allowed()).isFalse();
     }
 

@@ -41,7 +41,7 @@ final class DeletedDataTest extends SixNodes {
         assertThat(answer.outages()).isEmpty();
         assertThat(answer.warnings())
                 .containsExactly(
-                        "the data of ns/db-0 goes with its pod, and must be copied from other members again");
+                        "the data of ns/db-0 is deleted with its pod, and must be copied from other members again");
         assertThat(evict(three().zonal("db-0", "a"), "db-0").warnings()).isEmpty();
         assertThat(evict(three().zonal("db-0", "a").ephemeral("db-0"), "db-0")).isEqualTo(answer);
     }

@@ -104,7 +104,7 @@ final class EvictionTest extends SixNodes {
         assertThat(reasons(answer))
                 .first()
                 .asString()
-                .startsWith("HF4003: whether ns/p (db) keeps Reads is unknown: claim data-db-1");
+                .startsWith("HF4003: whether ns/p (db) keeps Reads is unknown: PVC data-db-1");
     }
 
     @Test

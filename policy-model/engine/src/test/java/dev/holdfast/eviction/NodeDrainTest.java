@@ -67,7 +67,7 @@ final class NodeDrainTest extends SixNodes {
 
         assertThat(reasons(drain(cluster, "a2")))
                 .containsExactly(
-                        "HF4009: a2 has the last current copy of the volume of claim ns/data-app, which ns/app uses");
+                        "HF4009: a2 has the last current copy of the volume of PVC ns/data-app, which ns/app uses");
         assertThat(drain(cluster, "b2").allowed()).isTrue();
     }
 

@@ -143,7 +143,7 @@ final class ProvingMembersTest extends SixNodes {
                                         Optional.empty(),
                                         true))));
 
-        assertRefused("db-1 (its claim is being deleted)");
+        assertRefused("db-1 (its PVC is being deleted)");
     }
 
     @Test
@@ -176,7 +176,7 @@ final class ProvingMembersTest extends SixNodes {
         assertProvenBy("ns/db-1", "ns/db-2");
 
         cluster.change("db-0", pod -> pod.unreadySince = now - 5 * day + 3600);
-        assertRefused("may not have been filled before it went down");
+        assertRefused("may not have resynced before it went down");
 
         createClaim("db-1", now - 100 * day);
         assertProvenBy("ns/db-1");

@@ -118,7 +118,7 @@ final class ReportedDataLossTest extends SixNodes {
                 .asString()
                 .contains("lose data for good");
         assertThat(reasons(scale(cluster.local("db-0", "a1").local("db-1", "b1"), 0)))
-                .anyMatch(reason -> reason.contains("db-2 has no claim for its data"));
+                .anyMatch(reason -> reason.contains("db-2 has no PVC for its data"));
     }
 
     @Test

@@ -218,7 +218,7 @@ class ScaleDownTest {
         assertThat(answer.warnings())
                 .singleElement()
                 .asString()
-                .startsWith("ns/p will count db-5 as down for as long as the claims stay");
+                .startsWith("ns/p will count db-5 as down for as long as the PVCs stay");
         assertThat(LeftClaims.of(after, "ns", List.of("db-4", "db-5")))
                 .contains(new Remedy.OnlyClaims(List.of("db-5"), List.of("data-db-5"), true));
     }

@@ -110,7 +110,7 @@ class ListedZonesTest {
 
         assertThat(allowed(cluster, "db-1")).containsExactly("b1");
         assertThat(place(cluster, "db-1").scorer().goalResults(cluster.view().nodeId("b1")))
-                .containsExactly("lose 1 zone: holds, 0 to spare");
+                .containsExactly("lose 1 zone: tolerated, with a margin of 0");
     }
 
     @Test

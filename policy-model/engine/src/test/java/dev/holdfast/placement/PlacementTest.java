@@ -112,7 +112,8 @@ class PlacementTest {
         assertThat(refusal(cluster, "db-2", "a2").field()).isEqualTo("spec.roles[0].survive");
         assertThat(place(cluster, "db-2").scorer().goalResults(cluster.view().nodeId("c1")))
                 .containsExactly(
-                        "lose 1 zone: holds, 0 to spare", "lose 1 node: holds, 0 to spare");
+                        "lose 1 zone: tolerated, with a margin of 0",
+                        "lose 1 node: tolerated, with a margin of 0");
     }
 
     @Test

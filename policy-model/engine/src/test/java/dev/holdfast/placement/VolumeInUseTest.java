@@ -106,7 +106,7 @@ final class VolumeInUseTest {
 
         assertThat(refusal("c1")).contains(ReasonCode.NO_CURRENT_COPY);
         assertThat(decision().objections().refusedVolume().map(VolumeInUse::text))
-                .contains("pod db-old uses the volume of claim data-db-old on c1");
+                .contains("pod db-old uses the volume of PVC data-db-old on c1");
     }
 
     @Test

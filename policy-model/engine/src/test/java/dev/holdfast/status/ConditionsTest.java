@@ -96,6 +96,6 @@ class ConditionsTest {
         assertThat(conditions(cluster))
                 .contains(
                         "DataLost: all data of pod db-2 was on c1, which no longer exists. Delete"
-                                + " claim data-db-2 and then the pod, so that it starts empty");
+                                + " PVC data-db-2 and then the pod, so that it starts empty");
     }
 }

@@ -103,7 +103,7 @@ class SurvivalTest {
         assertThat(goal(cluster).result()).isEqualTo(Result.UNKNOWN);
         assertThat(Remark.texts(goal(cluster).unknown()))
                 .first()
-                .isEqualTo("claim data-db-0 is not in the data that was read");
+                .isEqualTo("PVC data-db-0 is not in the data that was read");
     }
 
     @Test

@@ -162,7 +162,7 @@ public final class Playground {
 
         Then follow docs/first-steps.md, or try:
 
-          holdfast locality -A                          # which pods are beside their data?
+          holdfast locality -A                          # which pods are local, and which remote?
           kubectl get dpp                               # is my data safe?
           kubectl get pods -o wide                      # where the members are
           kubectl get pvc                               # their disks; each of cassandra's belongs to one zone

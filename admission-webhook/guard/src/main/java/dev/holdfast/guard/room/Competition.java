@@ -24,6 +24,18 @@ import java.util.stream.Stream;
  *   <li>It would leave too little room for a few more pods. It waits until no new pod has been
  *       created for {@link #QUIET}, since a drain creates its replacements one after the other.
  * </ul>
+ *
+ * <p>Whether the binding waits for a pending pod depends on that pod's last scheduling attempt:
+ *
+ * <ul>
+ *   <li>Not tried, or ended with an error: during its first minute in that state, unless it is
+ *       nominated for another node.
+ *   <li>Unschedulable for lack of capacity: during its first minute in that state. Later only if it
+ *       would not fit beside our pod, the node has just started, or our pod was unschedulable too.
+ *   <li>Unschedulable for another reason: only if our pod was unschedulable too, because one change
+ *       may have unblocked both. If it lacks an object such as a PVC, only during its first minute
+ *       in that state.
+ * </ul>
  */
 final class Competition {
     /** The longest wait for the pods of other schedulers. */

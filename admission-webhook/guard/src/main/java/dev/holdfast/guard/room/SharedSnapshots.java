@@ -27,7 +27,7 @@ final class SharedSnapshots {
     /** Shorter than {@link Competition#MAX_YIELD}, so that no binding waits longer in all. */
     static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    /** So many bindings within {@link #BURST_TIME} are a burst. */
+    /** The number of bindings within {@link #BURST_TIME} from which they count as a burst. */
     static final int BURST = 10;
 
     private static final Duration BURST_TIME = Duration.ofSeconds(2);

@@ -38,7 +38,7 @@ import picocli.CommandLine.TypeConversionException;
         name = "drain",
         header = "Reboot or replace nodes in waves",
         description =
-                "Takes nodes through an upgrade in waves: cordons them, evicts their pods, runs your command for each, waits for the node, uncordons it, and waits until the databases are back. After an interruption the same command goes on.",
+                "Takes nodes through an upgrade in waves: cordons them, evicts their pods, runs your command for each, waits for the node, uncordons it, and waits until the databases are back. After an interruption, run the same command to continue.",
         footerHeading =
                 "%nEnds with 0 when all nodes are done, and with 1 when it stops before.%n%nExamples:%n",
         footer = {
@@ -74,13 +74,13 @@ public final class DrainCommand implements Callable<Integer> {
     @Option(
             names = "--max",
             paramLabel = "N",
-            description = "at most so many nodes in one wave (default: no limit)")
+            description = "at most N nodes in one wave (default: no limit)")
     private int max = WaveOptions.UNLIMITED;
 
     @Option(
             names = "--parallel",
             paramLabel = "N",
-            description = "run at most so many commands at a time (default: those of a whole wave)")
+            description = "run at most N commands at a time (default: those of a whole wave)")
     private int parallel = Integer.MAX_VALUE;
 
     @Option(
@@ -95,8 +95,7 @@ public final class DrainCommand implements Callable<Integer> {
             names = "--timeout",
             paramLabel = "DURATION",
             converter = Time.class,
-            description =
-                    "the longest wait of each step (default: 30m, and 1m for nodes that cannot go)")
+            description = "the longest wait of each step (default: 30m, and 1m for blocked nodes)")
     private Optional<Duration> timeout = Optional.empty();
 
     @Option(
@@ -231,7 +230,7 @@ public final class DrainCommand implements Callable<Integer> {
                 "a dump cannot be drained; add --dry-run, or leave out --state");
         refuseIf(
                 !dryRun && reader.hasTime(),
-                "a drain judges the cluster as it is now; add --dry-run, or leave out --now");
+                "a drain checks the cluster as it is now; add --dry-run, or leave out --now");
         if (!command.isEmpty()) {
             NodeProcesses.require(command.getFirst());
         }

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
         header = "Move a member to a better node, or pods to their copies",
         description =
                 "Gives a member a better place. Where its volumes cannot follow, it deletes them"
-                        + " after asking, and the member resyncs from the others. With --to-copies it restarts pods beside their volumes, and deletes none.",
+                        + " after asking, and the member resyncs from the others. With --to-copies it restarts remote pods so that they run locally, and deletes no volume.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  holdfast move db/pay-1 --dry-run",
@@ -50,7 +50,7 @@ public final class MoveCommand extends JudgedCommand {
     @Option(
             names = "--to-copies",
             description =
-                    "restart the pod, or those of -n or -A, where that brings them beside a copy of their volumes; --timeout is then for each pod")
+                    "restart the pod, or those of -n or -A, if they then run on a node with a copy of their volumes; --timeout is then for each pod")
     private boolean toCopies;
 
     @Option(

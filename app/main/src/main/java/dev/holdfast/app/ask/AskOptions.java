@@ -68,7 +68,7 @@ final class AskOptions {
                 "--ask-secret must be NAMESPACE/NAME");
         refuseIf(
                 server.isAsked(),
-                "--ask does not go with --server, which judges by the reports in its cluster; leave"
+                "--ask does not go with --server, which uses the reports in its cluster; leave"
                         + " one out");
         refuseIf(
                 !source.isLive(files),

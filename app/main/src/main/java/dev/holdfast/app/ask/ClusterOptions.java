@@ -271,7 +271,7 @@ final class ClusterOptions {
         if (!given.isEmpty()) {
             throw new CommandFailed(
                     ExitCode.USAGE,
-                    "--server judges its own cluster by the policies there; leave out "
+                    "--server checks its own cluster against the policies there; leave out "
                             + String.join(", ", given));
         }
     }
@@ -360,7 +360,7 @@ final class ClusterOptions {
             List<String> hiding = Unread.hiding(cluster.situation().unread());
             if (!hiding.isEmpty()) {
                 throw new CommandFailed(
-                        withoutNodes, "no database can be judged: " + String.join(", ", hiding));
+                        withoutNodes, "no database can be checked: " + String.join(", ", hiding));
             }
             List<String> unknown = cluster.databases().unknown();
             throw new CommandFailed(

@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
                         + " the way. It also names PodDisruptionBudgets that block the drain."
                         + " Without a node it prints a table of all.",
         footerHeading =
-                "%nEnds with 0 for yes, 1 for no and 2 for unknown; a table with its worst answer.%n%nExamples:%n",
+                "%nEnds with 0 for yes, 1 for no and 2 for unknown; a table with its worst result.%n%nExamples:%n",
         footer = {
             "  holdfast drain-check a1 && kubectl drain a1 --ignore-daemonsets",
             "  holdfast drain-check             # each node on its own",
@@ -71,7 +71,7 @@ public final class DrainCheckCommand implements Callable<Integer> {
             names = "--storage-node",
             paramLabel = "NODE",
             description =
-                    "the pod is a storage system's pod on this node: the copies there go with it")
+                    "the pod is a storage system's pod on this node: the copies there stop with it")
     private Optional<String> storageNode = Optional.empty();
 
     @Override

@@ -27,7 +27,7 @@ import tools.jackson.dataformat.yaml.YAMLWriteFeature;
 /** {@code holdfast dump}. */
 @Command(
         name = "dump",
-        header = "Save the cluster in a file, to ask later",
+        header = "Save a snapshot of the cluster's objects in a file",
         description =
                 "Prints what the questions need of a cluster, without Secrets and without settings"
                         + " that no preset reads. It reads all namespaces unless -n names one.",

@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
 /** {@code holdfast locality}. */
 @Command(
         name = "locality",
-        header = "Which pods run beside their data?",
+        header = "Which pods run on a node that has their data?",
         description =
                 "Lists each pod with a replicated volume: its node, its copies, and what would bring them together.",
         footerHeading = "%nExamples:%n",

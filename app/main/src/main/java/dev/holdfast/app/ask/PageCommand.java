@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
 /** {@code holdfast page}. */
 @Command(
         name = "page",
-        header = "Show the answers in a browser",
+        header = "Open the web UI",
         description =
                 "Shows in your browser which databases survive what. Reads the cluster with your own"
                         + " permissions, and only this machine can open the web UI.",

@@ -52,7 +52,7 @@ final class ServerOptions {
             names = "--server",
             paramLabel = "URL",
             description =
-                    "ask this Holdfast instead of the cluster, for example http://localhost:9445")
+                    "query this Holdfast instead of the cluster, for example http://localhost:9445")
     private Optional<URI> server = Optional.empty();
 
     @Option(

@@ -43,13 +43,13 @@ final class StateOptions {
     @Option(
             names = "--kubeconfig",
             paramLabel = "FILE",
-            description = "ask the cluster of this file (default: as kubectl finds it)")
+            description = "the kubeconfig to use (default: as kubectl finds it)")
     private Optional<Path> kubeconfig = Optional.empty();
 
     @Option(
             names = "--context",
             paramLabel = "NAME",
-            description = "ask the cluster of this context of the kubeconfig")
+            description = "the context of the kubeconfig to use")
     private Optional<String> context = Optional.empty();
 
     @Option(
@@ -75,7 +75,7 @@ final class StateOptions {
             names = "--storage",
             paramLabel = "PROFILE=SERVER",
             description =
-                    "ask linstor, mayastor or portworx for the copies of volumes. SERVER is NAMESPACE/SERVICE:PORT or a URL. After commas, token, ca, certificate and key may follow as KEY=FILE; may be repeated")
+                    "query linstor, mayastor or portworx for the copies of volumes. SERVER is NAMESPACE/SERVICE:PORT or a URL. After commas, token, ca, certificate and key may follow as KEY=FILE; may be repeated")
     private List<String> servers = new ArrayList<>();
 
     /**

@@ -41,13 +41,13 @@ public final class StatusCommand implements Callable<Integer> {
     @Option(
             names = "--kubeconfig",
             paramLabel = "FILE",
-            description = "ask the cluster of this file (default: as kubectl finds it)")
+            description = "the kubeconfig to use (default: as kubectl finds it)")
     private Optional<Path> kubeconfig = Optional.empty();
 
     @Option(
             names = "--context",
             paramLabel = "NAME",
-            description = "ask the cluster of this context of the kubeconfig")
+            description = "the context of the kubeconfig to use")
     private Optional<String> context = Optional.empty();
 
     @Override

@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
             "  holdfast survive -n db --advice  # one namespace, with all fixes",
             "  holdfast survive --fail-on no    # for a CI job; -o junit is its report",
             "  holdfast survive --ask           # with what the databases say themselves",
-            "  holdfast survive --watch         # again whenever the answer changes",
+            "  holdfast survive --watch         # again whenever the result changes",
             "  holdfast survive -n db --server https://holdfast.example",
             "  holdfast survive cluster.yaml    # what kubectl get ... -o yaml printed",
             "  holdfast survive cluster.yaml --policy policy.yaml"

@@ -29,7 +29,7 @@ final class WatchOption {
     @Option(
             names = {"-w", "--watch"},
             description =
-                    "ask again every 15 seconds, and print the answer when it has changed; Ctrl-C"
+                    "check again every 15 seconds, and print the result when it has changed; Ctrl-C"
                             + " ends it")
     private boolean watch;
 
@@ -58,7 +58,7 @@ final class WatchOption {
         }
         if (!live) {
             throw new CommandFailed(
-                    ExitCode.USAGE, "--watch is for a running cluster; a file has one answer");
+                    ExitCode.USAGE, "--watch is for a running cluster; a file never changes");
         }
         boolean redraw =
                 Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent()

@@ -26,11 +26,10 @@ import picocli.CommandLine.Spec;
         name = "waves",
         header = "Which nodes may be down together?",
         description =
-                "Says which nodes may be down together, and in which order. It also names the nodes"
-                        + " that cannot go, and the PodDisruptionBudgets that make it slower. It"
+                "Says which nodes may be down together, and in which order. It also names the nodes that cannot be drained, and the PodDisruptionBudgets that slow the drain. It"
                         + " changes nothing.",
         footerHeading =
-                "%nEnds with 0 if each node has a wave, 1 if one must not go, and 2 for unknown.%n%nExamples:%n",
+                "%nEnds with 0 if each node has a wave, 1 if one is blocked, and 2 for unknown.%n%nExamples:%n",
         footer = {
             "  holdfast waves",
             "  holdfast waves -l topology.kubernetes.io/zone=c --max 2",
@@ -51,7 +50,7 @@ public final class WavesCommand implements Callable<Integer> {
     @Option(
             names = "--max",
             paramLabel = "N",
-            description = "at most so many nodes in one wave (default: no limit)")
+            description = "at most N nodes in one wave (default: no limit)")
     private Optional<Integer> max = Optional.empty();
 
     @Override

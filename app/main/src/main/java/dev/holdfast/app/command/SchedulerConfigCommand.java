@@ -321,7 +321,7 @@ public final class SchedulerConfigCommand implements Callable<Integer> {
           httpTimeout: %5$dms
           # Names only: with whole nodes kube-scheduler scores every node as idle (and sends megabytes).
           nodeCacheCapable: true
-          # false: while Holdfast is away members wait, and no other pod notices. true: they are placed without it.
+          # false: while Holdfast is down members wait, and no other pod notices. true: they are placed without it.
           ignorable: %3$s
         """
                 .formatted(

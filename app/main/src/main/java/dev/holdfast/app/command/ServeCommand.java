@@ -81,7 +81,7 @@ public final class ServeCommand implements Callable<Integer> {
     @Option(
             names = "--host",
             paramLabel = "ADDRESS",
-            description = "address of all listeners but that of the page")
+            description = "address of all listeners but that of the web UI")
     private Optional<String> host = Optional.empty();
 
     @Option(

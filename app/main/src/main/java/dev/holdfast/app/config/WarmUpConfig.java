@@ -6,6 +6,9 @@ import java.time.Duration;
 /**
  * Requests that the process makes to itself before it is ready: the first ones are slow.
  *
+ * <p>The extender is called once per node and at least 30 times, within these limits. The busiest
+ * webhooks get a tenth as many calls.
+ *
  * @param requests how many, at most
  * @param limit how long, at most
  */

@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
 /** {@code holdfast report}. Every start makes one, so it names no class of the reporters. */
 @Command(
         name = "report",
-        header = "Run the reporter, which asks the databases",
+        header = "Run the reporter, which queries the databases",
         description =
                 "Asks your databases which members are current, and keeps a DataReport for each."
                         + " It must reach the addresses of their pods.",

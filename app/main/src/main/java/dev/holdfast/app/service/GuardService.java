@@ -56,7 +56,7 @@ final class GuardService implements AutoCloseable {
     private final WorkloadWebhooks workloads;
     private final Optional<RoomWebhooks> room;
 
-    /** Begins to watch the ledgers. The client stays the caller's. */
+    /** Begins to watch the ledgers. The caller closes the client. */
     GuardService(LiveSource source, Configuration configuration, MeterRegistry registry) {
         KubernetesClient client = source.apiServer();
         Supplier<ViewState> states = source::state;

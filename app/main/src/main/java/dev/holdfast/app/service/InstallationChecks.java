@@ -47,7 +47,7 @@ record InstallationChecks(
         Optional<SchedulerVersion> version,
         Optional<SchedulerProbe> scheduler) {
     /**
-     * The client stays the caller's.
+     * The caller closes the client.
      *
      * @param ready whether this instance takes calls
      */

@@ -30,7 +30,7 @@ final class LeaderService implements AutoCloseable {
 
     /**
      * Stands for election, and starts a thread for each group of tasks. Tasks that somebody waits
-     * for, and tasks that may be slow, have threads of their own. The client stays the caller's.
+     * for, and tasks that may be slow, have threads of their own. The caller closes the client.
      *
      * @param hooks what is to be done for the API server's webhooks
      */

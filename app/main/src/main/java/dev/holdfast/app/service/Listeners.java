@@ -116,7 +116,7 @@ final class Listeners {
                 throw e;
             }
             // A script that starts several instances may set only the other ports.
-            LOG.warn("{}; the page takes a free port", e.getMessage());
+            LOG.warn("{}; the web UI takes a free port", e.getMessage());
             ListenAt free = new ListenAt(listen.host(), 0, listen.tls());
             return shell.openRoutes(free, dryRun.listenerLimits(), routes);
         }
@@ -127,7 +127,7 @@ final class Listeners {
         String own = UUID.randomUUID().toString().replace("-", "");
         return () ->
                 source.certificates()
-                        .flatMap(tls -> tls.secretFor("cookies of the page"))
+                        .flatMap(tls -> tls.secretFor("cookies of the web UI"))
                         .orElse(own);
     }
 

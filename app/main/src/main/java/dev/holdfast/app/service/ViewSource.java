@@ -42,7 +42,7 @@ sealed interface ViewSource permits DumpSource, LiveSource {
         if (!source.state().isEmpty() && !configuration.dryRun().listenAt().isLoopback()) {
             throw new CommandFailed(
                     ExitCode.DATA,
-                    "a dump is served, so nobody can check the tokens of those who look at the page;"
+                    "a dump is served, so nobody can check the tokens of the web UI's users;"
                             + " set dryRun.listen.host to 127.0.0.1");
         }
         if (configuration.needsAuthority() && !source.state().isEmpty()) {

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 record WatchedSchedulers(
         Schedulers configured, Optional<SchedulerWatch> watch, Optional<ProbeResults> probed)
         implements Supplier<Schedulers>, AutoCloseable {
-    /** The client stays the caller's. */
+    /** The caller closes the client. */
     static WatchedSchedulers start(
             KubernetesClient client, Configuration configuration, MeterRegistry registry) {
         String namespace = InstanceName.namespace(client, configuration.leader());

@@ -70,7 +70,7 @@ record InstallationText(
         if (groups.isEmpty()) {
             lines.add(
                             "",
-                            "No namespace is switched on. To start the new pods of one beside their volumes:")
+                            "No namespace is switched on. To start a namespace's new pods on nodes that have their data:")
                     .command(
                             "kubectl label namespace NAME "
                                     + WellKnown.LOCALITY
@@ -102,7 +102,7 @@ record InstallationText(
 
     private void addRemote(Lines lines, InstallationFacts.Remote remote) {
         String count =
-                "Away from their copies: %s%s."
+                "Running remotely: %s%s."
                         .formatted(
                                 Wording.count(remote.count(), "pod"),
                                 remote.required() > 0

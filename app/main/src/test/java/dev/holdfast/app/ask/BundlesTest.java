@@ -155,7 +155,7 @@ final class BundlesTest {
         String bundle = write("b", files);
 
         assertThat(Run.of("survive", bundle).out())
-                .startsWith("Databases may be missing from this answer:")
+                .startsWith("Databases may be missing from this result:")
                 .contains("shop.json");
         assertThat(Run.of("survive", bundle, "-n", "db").out()).doesNotContain("shop.json");
     }

@@ -130,7 +130,7 @@ final class LocalityCommandsTest {
 
         assertThat(words(dump.add(NAMESPACE).run("advise", storage)))
                 .contains(
-                        "A restart would bring these pods to their data: POD NODE NODE WITH A COPY db/db-a1 a1 b2");
+                        "A restart would make these pods local: POD NODE NODE WITH A COPY db/db-a1 a1 b2");
         assertThat(
                         JsonMapper.shared()
                                 .readTree(dump.run("advise", "-o=json", storage).out())
@@ -266,7 +266,7 @@ final class LocalityCommandsTest {
                         "holdfast move --to-copies -n db");
         assertThat(words(dump.run("locality", "-n", "other", storage)))
                 .startsWith("There is no pod in namespace other.");
-        assertThat(words(dump.run("advise", storage))).startsWith("Pods away from their data: 1.");
+        assertThat(words(dump.run("advise", storage))).startsWith("Pods that are remote: 1.");
 
         JsonNode json =
                 JsonMapper.shared()
@@ -299,13 +299,13 @@ final class LocalityCommandsTest {
                 "kind: StatefulSet | kind: Job | a Job would lose its work",
                 "a1, volumes | a1, restartPolicy: OnFailure, volumes | its restartPolicy is not Always",
                 "controller: true | controller: false | it has no controller",
-                "{name: data-a1, | {name: data-a1, ownerReferences: [{kind: Pod}], | an ephemeral claim",
+                "{name: data-a1, | {name: data-a1, ownerReferences: [{kind: Pod}], | an ephemeral PVC",
                 "kube-system}, spec: { | db}, spec: {volumes: [{name: d, persistentVolumeClaim: {claimName: data-a1}}], | another pod uses its volume",
                 "a1, volumes | a1, schedulerName: volcano, volumes | its scheduler does not ask",
                 "holdfast.dev/locality: Preferred | a: b | label its namespace",
                 "locality: Preferred | locality: 'Off' | switched off",
                 "volumes: [ | volumes: [{name: tmp, emptyDir: {}}, | add --delete-emptydir-data",
-                "a1, volumes | a1, nodeSelector: {acme.example/site: a}, volumes | add a copy of claim data-a1 on a1. No restart helps: on b2"
+                "a1, volumes | a1, nodeSelector: {acme.example/site: a}, volumes | add a copy of PVC data-a1 on a1. No restart helps: on b2"
             })
     void moveSkipsAndNamesAPodThatIsNotToBeRestarted(String text, String instead, String why)
             throws IOException {

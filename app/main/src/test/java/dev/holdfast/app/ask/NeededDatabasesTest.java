@@ -70,7 +70,7 @@ final class NeededDatabasesTest {
         assertThat(queue.at("/needs/0/policy").asString()).isEqualTo("db/keeper");
         assertThat(ask("advise", "-o table"))
                 .contains("it needs Keeper")
-                .doesNotContain("All goals hold");
+                .doesNotContain("tolerates all failures");
     }
 
     @Test
@@ -178,7 +178,7 @@ final class NeededDatabasesTest {
                 .doesNotContain("was not found");
         assertThat(ask("drain-check", "a1" + policy))
                 .startsWith("2 ")
-                .contains("it needs Keeper db/keeper: no policy judges it");
+                .contains("it needs Keeper db/keeper: no policy covers it");
         assertThat(ask("drain-check", "db/q-0" + policy)).startsWith("2 ");
         assertThat(ask("plan", "db/q --lose zone=a" + policy)).startsWith("2 ");
     }

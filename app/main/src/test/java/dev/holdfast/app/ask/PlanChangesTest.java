@@ -67,12 +67,12 @@ final class PlanChangesTest {
                     StorageClass | WaitForFirstConsumer | Immediate | its volumeBindingMode
                     StorageClass | provisioner: | reclaimPolicy: Retain, provisioner: | its reclaimPolicy
                     StorageClass | provisioner: | reclaimPolicy: Delete, allowVolumeExpansion: true, provisioner: |
-                    claim | 2Gi | 2048Mi |
-                    claim | storageClassName: fast, volumeName: pv, | volumeMode: Filesystem, |
-                    claim | 2Gi | 1Gi | it cannot shrink from 2Gi
-                    claim | 2Gi | 3Gi | lacks allowVolumeExpansion
-                    claim | fast | disk | its storageClassName
-                    claim | Once | Many | its accessModes
+                    PVC | 2Gi | 2048Mi |
+                    PVC | storageClassName: fast, volumeName: pv, | volumeMode: Filesystem, |
+                    PVC | 2Gi | 1Gi | it cannot shrink from 2Gi
+                    PVC | 2Gi | 3Gi | lacks allowVolumeExpansion
+                    PVC | fast | disk | its storageClassName
+                    PVC | Once | Many | its accessModes
                     StatefulSet | 2Gi | 2048Mi |
                     StatefulSet | 2Gi | 3Gi | its volumeClaimTemplates
                     StatefulSet | chart: v1 | chart: v2 | its volumeClaimTemplates
@@ -86,7 +86,7 @@ final class PlanChangesTest {
                 said(
                         cluster.applyToDump(
                                 kind.equals("StorageClass") ? CLASS.replace(from, to) : CLASS,
-                                kind.equals("claim") ? CLAIM.replace(from, to) : CLAIM,
+                                kind.equals("PVC") ? CLAIM.replace(from, to) : CLAIM,
                                 kind.equals("StatefulSet") ? SET.replace(from, to) : SET));
 
         assertThat(answer)
@@ -107,7 +107,7 @@ final class PlanChangesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"4Gi, 0 Yes", "9Gi, 1 No: the API server would refuse claim db/c: ResourceQuota q"})
+    @CsvSource({"4Gi, 0 Yes", "9Gi, 1 No: the API server would refuse PVC db/c: ResourceQuota q"})
     void aClaimGrowsWithinItsQuota(String size, String answer) {
         cluster.add(CLASS.replace("provisioner:", "allowVolumeExpansion: true, provisioner:"))
                 .add(CLAIM)
@@ -187,7 +187,7 @@ final class PlanChangesTest {
     @ParameterizedTest
     @CsvSource({
         "0, 0 Yes",
-        "1, 1 No: the rolling update of DaemonSet db/web would hang beside its old pod on a1 and 2 other nodes"
+        "1, 1 No: the rolling update of DaemonSet db/web would hang while its old pod runs on a1 and 2 other nodes"
     })
     void aDaemonSetThatSurgesNeedsRoomBesideItsOldPods(int surge, String answer) {
         Stream.of("a1", "b1", "c1").forEach(node -> running("DaemonSet", node, cores(4)));
@@ -256,8 +256,8 @@ final class PlanChangesTest {
         cluster.add(CLASS).nodes("a2").statefulSet("q", "app: q", "", "a1");
 
         assertThat(said(cluster.applyWith(SET, "--drain", "a1")))
-                .contains("Not judged: 1 other database on these nodes");
-        assertThat(said(cluster.applyWith(SET, "--drain", "a2"))).doesNotContain("Not judged");
+                .contains("Not checked: 1 other database on these nodes");
+        assertThat(said(cluster.applyWith(SET, "--drain", "a2"))).doesNotContain("Not checked");
     }
 
     @Test

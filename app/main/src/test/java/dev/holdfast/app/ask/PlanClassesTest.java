@@ -113,7 +113,7 @@ final class PlanClassesTest {
                 .startsWith(
                         "1 No: StorageClass new makes no volume: its driver refuses the parameter "
                                 + parameter)
-                .doesNotContain("has room");
+                .doesNotContain("has free space");
     }
 
     @ParameterizedTest
@@ -163,7 +163,7 @@ final class PlanClassesTest {
                                                 "dataLocality: strict-local, numberOfReplicas: 1")
                                         .apply(NOTES.replace("Once", "Many"))))
                 .startsWith("1 No:")
-                .contains("for a ReadWriteMany claim");
+                .contains("for a ReadWriteMany PVC");
     }
 
     @Test

@@ -264,7 +264,7 @@ final class PlanGuessesTest {
                                 cluster.apply(
                                         "{apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: {name: photos}}",
                                         "{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: photos}, spec: {instances: 3, storage: {size: 1Gi}}}")))
-                .contains("No HelmRelease is judged")
+                .contains("No HelmRelease is checked")
                 .doesNotContain("The manifest has all that");
     }
 
@@ -299,7 +299,7 @@ final class PlanGuessesTest {
                                                 .replace(
                                                         "image: web",
                                                         "image: web, volumeMounts: [{name: data, mountPath: /data}]"))))
-                .contains("keep the data in a claim of a class");
+                .contains("keep the data in a PVC of a class");
     }
 
     @Test

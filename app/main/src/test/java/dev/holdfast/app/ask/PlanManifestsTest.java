@@ -157,8 +157,7 @@ final class PlanManifestsTest {
                                                 "spec: {storageClassName: longhorn}")
                                         + job))
                 .contains("wiki/web-job-1 c1");
-        assertThat(plan(2, job.replace("pages", "other")))
-                .contains("claim other, which is neither");
+        assertThat(plan(2, job.replace("pages", "other"))).contains("PVC other, which is neither");
     }
 
     @Test

@@ -334,7 +334,7 @@ final class PlanOperatorsTest {
                 postgres(
                         "instances: 1, storage: {storageClass: zonal, pvcTemplate: {volumeName: old}}");
         String cause =
-                "nothing tells which of the existing volumes claim pg-1 gets: its template has a volumeName";
+                "nothing tells which of the existing volumes PVC pg-1 gets: its template has a volumeName";
 
         assertThat(plan(one)).startsWith("1 No:").contains("Unknown for the pods: " + cause);
         assertThat(said(cluster.applyWith(one, "-o", "json")))

@@ -83,7 +83,7 @@ final class PlanStorageTest {
 
         assertThat(withClass("driver.longhorn.io", "").apply(NOTES).out())
                 .startsWith("Do all pods get a node? No.")
-                .contains("no node has a schedulable disk with room");
+                .containsIgnoringWhitespaces("no node has a schedulable disk with free space");
     }
 
     @Test

@@ -272,7 +272,7 @@ final class SurviveGateTest {
                         "Without zone a: no, if it needs a majority.",
                         "PodDisruptionBudget odd lets 1 of 3 pods be down. There are more in zone a.",
                         "kubectl annotate --overwrite statefulset/odd -n db holdfast.dev/data=VALUE")
-                .doesNotContain("Not judged");
+                .doesNotContain("Not checked");
     }
 
     @Test

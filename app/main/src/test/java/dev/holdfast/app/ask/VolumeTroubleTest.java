@@ -155,7 +155,7 @@ final class VolumeTroubleTest {
         objects.add(claim(metadata, spec, phase));
         addPod(OF_DEPLOYMENT, "", REFUSED);
 
-        assertThat(why()).startsWith("db/wiki-0 may run on no node: claim data " + cause);
+        assertThat(why()).startsWith("db/wiki-0 may run on no node: PVC data " + cause);
     }
 
     @ParameterizedTest
@@ -165,7 +165,7 @@ final class VolumeTroubleTest {
         objects.add(claim("data", spec, "Pending"));
         addPod(OF_DEPLOYMENT, "", "");
 
-        assertThat(why()).startsWith("Not checked: the " + what + " of its claim data");
+        assertThat(why()).startsWith("Not checked: the " + what + " of its PVC data");
     }
 
     @Test
@@ -283,7 +283,7 @@ final class VolumeTroubleTest {
         addBound("other", EBS);
 
         assertThat(plan(deployment("") + claim("data", "volumeName: pv", "Pending")))
-                .startsWith("No: claim db/data names the volume pv");
+                .startsWith("No: PVC db/data names the volume pv");
     }
 
     @ParameterizedTest
@@ -349,7 +349,8 @@ final class VolumeTroubleTest {
         addPod(OF_DEPLOYMENT, "n2", "conditions: [{type: Ready, status: 'True'}]");
         String update = deployment("").replace("wiki:1", "wiki:2");
 
-        assertThat(plan(update)).startsWith("Unknown: db/wiki-new-1 starts only beside wiki-0");
+        assertThat(plan(update))
+                .startsWith("Unknown: db/wiki-new-1 starts only on the node of wiki-0");
         assertThat(plan(update.replace("template:", "strategy: {type: Recreate}, template:")))
                 .startsWith("Yes for the pods")
                 .contains("To do: add nodes in a second zone");

@@ -111,11 +111,11 @@ final class CopyPlacesLawTest {
         assertThat(
                         nodesIn(
                                 ask(cluster + POLICY, "advise", "-n", "shop"),
-                                "copy of claim data on (n.)"))
+                                "copy of PVC data on (n.)"))
                 .as("advice")
                 .isSubsetOf(taking)
                 .hasSize(Math.min(1, taking.size()));
-        assertThat(ask(cluster + POLICY, "drain", "n1", "--dry-run").contains("cannot go"))
+        assertThat(ask(cluster + POLICY, "drain", "n1", "--dry-run").contains("cannot be drained"))
                 .as("the drain waits in vain")
                 .isEqualTo(taking.isEmpty());
         String withoutOwnNode =
@@ -123,7 +123,7 @@ final class CopyPlacesLawTest {
         assertThat(
                         nodesIn(
                                 ask(withoutOwnNode, "why", "shop/wiki-0"),
-                                "(n.)(?=(, n.)* .score [^)]*., because its disks have room)"))
+                                "(n.)(?=(, n.)* .score [^)]*., because its disks have free space)"))
                 .as("scores")
                 .isEqualTo(taking.equals(OTHERS) ? List.of() : taking);
     }

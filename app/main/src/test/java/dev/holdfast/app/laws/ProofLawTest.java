@@ -52,7 +52,7 @@ final class ProofLawTest {
         clusters.removeIf(
                 cluster -> !cluster.name().matches("(longhorn|linstor)/(?!rwx-0-other-behind).*"));
         // Until a drain records the doubtful replica, only the wiped one tells of it (a limit in
-        // drain.md). The law is checked for the same state with that record.
+        // replaced-disks.md). The law is checked for the same state with that record.
         clusters.removeIf(cluster -> cluster.name().equals("longhorn/filled-from-wiped.yaml"));
         clusters.add(
                 new Recorded(

@@ -95,6 +95,6 @@ record ViewAsApiServer(ClusterView view, PresetResources resources) implements C
 
     @Override
     public void cancel(String namespace, String claim, Ledger.ClaimEntry entry) {
-        throw new AssertionError("a dry run wrote a claim");
+        throw new AssertionError("a dry run wrote a PVC");
     }
 }

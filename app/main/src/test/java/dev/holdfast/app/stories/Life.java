@@ -508,7 +508,7 @@ final class Life {
         parts.forEach(part -> world.put(new Change.StatefulSetGone(NAMESPACE, part.name())));
         world.pods().forEach(world::delete);
         if (number % 2 == 0) {
-            log.add("  with its claims");
+            log.add("  with its PVCs");
             world.view()
                     .claims(NAMESPACE)
                     .forEach(claim -> world.put(new Change.ClaimGone(NAMESPACE, claim.name())));

@@ -250,7 +250,7 @@ record Promises(World world) {
                 world.check(
                         !(verdict instanceof Verdict.Refused),
                         SPARE_MAY_GO,
-                        "%s may not go: %s",
+                        "%s may not be evicted: %s",
                         pod.name(),
                         verdict);
             }

@@ -47,7 +47,7 @@ final class AcceptedRisksTest extends Asked {
                         "kubectl annotate --overwrite statefulset/wiki -n apps holdfast.dev/may-pause=true");
         assertThat(ask(single(), DRAIN + " --accept-pause"))
                 .startsWith("0 ")
-                .contains("that pause is accepted");
+                .contains("that downtime is accepted");
         for (String command :
                 List.of(DRAIN, "waves a1", "drain-check a1", "drain-check apps/wiki-0")) {
             assertThat(ask(accepted(single()), command)).as(command).startsWith("0 ");
@@ -176,7 +176,7 @@ final class AcceptedRisksTest extends Asked {
     void onlyDataThatOutlivesARestartIsToldToKeepItsNode() throws IOException {
         assertThat(ask(single(), DRAIN + " --replace")).contains("keep its disks");
         assertThat(ask(prometheus("a1"), DRAIN + " --replace"))
-                .contains("move it to a claim")
+                .contains("move it to a PVC")
                 .doesNotContain("keep its disks");
     }
 

@@ -55,7 +55,7 @@ final class OperatorBudgetsTest extends Asked {
     void cloudNativePgWaitsForEveryReplicaAndZalandoForOne() throws IOException {
         assertThat(ask(cloudNativePg("a1 b1 c1").unready("pg-2"), "waves a1"))
                 .startsWith("1 ")
-                .contains("a1 cannot go now", "pg-2 is down, so it does not switch over");
+                .contains("a1 cannot be drained now", "pg-2 is down, so it does not switch over");
         assertThat(ask(cloudNativePg("a1 b1 c1").unready("pg-2"), "drain-check a1"))
                 .contains("pg-2 is down");
         assertThat(ask(zalando("a1 b1 c1").unready("pg-2"), "waves a1")).startsWith("0 ");
@@ -73,7 +73,7 @@ final class OperatorBudgetsTest extends Asked {
     void onlyZalandoMovesASingleInstance() throws IOException {
         assertThat(ask(zalando("a1"), "waves a1")).startsWith("0 ");
         assertThat(ask(cloudNativePg("a1"), "waves a1"))
-                .contains("a1 cannot go until", "spec.enablePDB");
+                .contains("a1 cannot be drained until", "spec.enablePDB");
     }
 
     @Test
@@ -87,11 +87,11 @@ final class OperatorBudgetsTest extends Asked {
                         .budget("shop/mine", "maxUnavailable: 0", "cnpg.io/cluster: pg");
 
         assertThat(ask(cluster, "waves a1"))
-                .contains("a1 cannot go until", "shop/mine never allows");
+                .contains("a1 cannot be drained until", "shop/mine never allows");
     }
 
     @ParameterizedTest
-    @CsvSource({"yellow, cannot go now", "green, cannot go until"})
+    @CsvSource({"yellow, cannot be drained now", "green, cannot be drained until"})
     void theClosedBudgetOfEckOpensOnlyWithItsHealth(String health, String verdict)
             throws IOException {
         Cluster cluster =
@@ -133,7 +133,7 @@ final class OperatorBudgetsTest extends Asked {
 
         cluster.edit("PodDisruptionBudget", "maxUnavailable: 1", "maxUnavailable: 0");
         assertThat(ask(cluster, "waves w1"))
-                .contains("w1 cannot go now", "wait until Ceph (Rook) has recovered");
+                .contains("w1 cannot be drained now", "wait until Ceph (Rook) has recovered");
     }
 
     private static Cluster longhorn(String nodes) {

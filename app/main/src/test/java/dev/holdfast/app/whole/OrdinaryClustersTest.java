@@ -26,7 +26,7 @@ final class OrdinaryClustersTest extends Asked {
     void aFullNodeGoesOnlyWithAnAutoscalerOrAnAcceptedPause() throws IOException {
         assertThat(ask(packed(), "waves a1"))
                 .startsWith("1 ")
-                .contains("no other node has room", "--accept-pause");
+                .contains("no other node has free capacity", "--accept-pause");
         assertThat(ask(packed(), "drain --dry-run a1 --accept-pause")).startsWith("0 ");
         for (Cluster scaled :
                 List.of(

@@ -119,7 +119,7 @@ final class BlockedNodes {
 
     private CommandFailed failure(NavigableMap<String, String> reasons) {
         List<String> lines = new ArrayList<>();
-        lines.add(Wording.count(reasons.size(), "node") + " cannot go now:");
+        lines.add(Wording.count(reasons.size(), "node") + " cannot be drained now:");
         reasons.forEach((node, why) -> {
             context.progress().blocked(node, why);
             lines.add("  " + node + ": " + why);

@@ -59,7 +59,7 @@ record DrainDryRun(DrainOptions options, OutputFormat format, PrintWriter out, P
                             ? NextWave.stranding(state, node, options)
                             : Optional.empty();
             if (stranding.isPresent()) {
-                note(node + " cannot go now: " + stranding.get());
+                note(node + " cannot be drained now: " + stranding.get());
                 code = ExitCode.NO;
             }
         }

@@ -137,6 +137,6 @@ record DrainForecast(
             progress.say(Event.note, unknown, UnknownWorkload.HOW_TO_SAY + " " + command);
         }
         stranding.forEach((node, why) ->
-                progress.say(Event.note, List.of(node), node + " cannot go now: " + why));
+                progress.say(Event.note, List.of(node), node + " cannot be drained now: " + why));
     }
 }

@@ -209,7 +209,7 @@ record DrainMemory(DrainCluster cluster, DrainJournal journal) {
         return all().stream()
                 .filter(node -> view.nodeId(node.node()) >= 0 && !node.copies().isEmpty())
                 .map(node ->
-                        "These claims count as lost on %s until they are rebuilt: %s. Only if you know that the node has their data, vouch for it: %s"
+                        "These PVCs count as lost on %s until they are rebuilt: %s. Only if you know that the node has their data, vouch for it: %s"
                                 .formatted(
                                         node.node(),
                                         Wording.names(

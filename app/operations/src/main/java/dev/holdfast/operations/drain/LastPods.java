@@ -62,7 +62,7 @@ record LastPods(DrainCluster cluster, StatelessWorkloads workloads) {
 
     /** Returns the message that says why a pod stays, and how to end that. */
     static String why(PodState pod) {
-        return "%s is the last Ready pod of %s, and goes once another is Ready. To accept an outage instead: %s"
+        return "%s is the last Ready pod of %s, and is evicted once another is Ready. To accept an outage instead: %s"
                 .formatted(pod.key(), workload(pod), Kubectl.delete(pod.namespace(), pod.name()));
     }
 }

@@ -68,7 +68,8 @@ record NextWave(
         if (!waves.unknown().isEmpty()) {
             throw new CommandFailed(
                     ExitCode.CANNOT_TELL,
-                    "whether a node may go is unknown: " + String.join(", ", waves.unknown()));
+                    "whether a node may be drained is unknown: "
+                            + String.join(", ", waves.unknown()));
         }
         waves.blocked().forEach(each -> blocked.put(each.node(), text(each.blocker())));
         Optional<Waves.Wave> first = waves.waves().stream().findFirst();

@@ -19,6 +19,9 @@ import java.util.TreeSet;
  * Names the replaced nodes whose disks their storage system does not use. If other nodes take the
  * copies, nothing waits for such a disk. The drain would then end well, and leave the cluster with
  * one disk less after each wave.
+ *
+ * <p>After each wave, the drain names each wiped disk that Longhorn has reported so far, even if no
+ * copy waits for it.
  */
 final class UnusedDisks {
     private final DrainContext context;

@@ -210,7 +210,7 @@ final class WaveEvictions {
                     step.evicted.add(pod.uid());
                 } else if (step.obstacle.isEmpty()) {
                     Optional<String> refused =
-                            answers.get(i).map(why -> pod.key() + " may not go: " + why);
+                            answers.get(i).map(why -> pod.key() + " may not be evicted: " + why);
                     step.obstacle = approval.heldOnDeadNode(pod).or(() -> refused);
                 }
             }
@@ -248,7 +248,8 @@ final class WaveEvictions {
     /**
      * Lets a node's evicted members start in any zone. Until now, an annotation on the node kept
      * them in its zone and rack, so that they could come back to it. But the next eviction may be
-     * waiting for a pod that waits for this very node.
+     * waiting for a pod that waits for this very node. So this is called once a refused eviction
+     * has blocked the node for {@link DrainContext#grace}.
      */
     private void clearZoneHold(NodeStep step) throws CommandFailed {
         if (!step.node.hold().members().isEmpty()) {

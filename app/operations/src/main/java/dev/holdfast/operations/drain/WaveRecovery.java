@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * Waits after a wave until the databases and volumes that it affected are as healthy as before:
  * their pods are Ready and have caught up, and the copies of their volumes are rebuilt. Only then
  * may the next wave begin. If a pod cannot come back by itself, the message says what to do.
+ *
+ * <p>A database that was deleted during the wave is awaited only for {@link DrainContext#grace}. An
+ * evicted member that is not back within that time after the uncordon may start in any zone.
  */
 final class WaveRecovery {
     private static final Duration QUIET = Duration.ofSeconds(1);

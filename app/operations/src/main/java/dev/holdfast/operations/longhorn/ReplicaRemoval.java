@@ -165,7 +165,7 @@ public final class ReplicaRemoval implements NodeRetirement {
                                         && listed.withData().allMatch(nodes::contains))
                         .map(copy ->
                                 copy.claim()
-                                        .map("claim "::concat)
+                                        .map("PVC "::concat)
                                         .orElse("volume " + copy.volume().name()))
                         .filter(explained::add)
                         .toList();
@@ -211,7 +211,7 @@ public final class ReplicaRemoval implements NodeRetirement {
             } else if (copy.isEmpty()) {
                 obstacles.put(
                         replica.node(),
-                        "Replica %s is new, and was not judged yet".formatted(replica.name()));
+                        "Replica %s is new, and was not checked yet".formatted(replica.name()));
             } else if (!isLast(copy.get()) && cloneOf.containsKey(replica.name())) {
                 obstacles.put(
                         replica.node(),

@@ -109,7 +109,7 @@ public final class ApiServerMember implements MemberApi {
             return Optional.empty();
         }
         return call(
-                "read claim " + claim,
+                "read PVC " + claim,
                 () ->
                         Optional.ofNullable(
                                         client.persistentVolumeClaims()
@@ -228,7 +228,7 @@ public final class ApiServerMember implements MemberApi {
             client.raw(path("persistentvolumeclaims", claim), "DELETE", only(uid));
         } catch (KubernetesClientException e) {
             if (!isGone(e)) {
-                throw failed("delete claim " + claim, e);
+                throw failed("delete PVC " + claim, e);
             }
         }
     }

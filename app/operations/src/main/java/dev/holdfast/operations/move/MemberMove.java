@@ -54,8 +54,7 @@ public final class MemberMove {
     public void rehearse() throws CommandFailed, Unanswerable {
         Optional<MoveProgress> begun = member.notes().flatMap(Notes::progress);
         if (begun.isPresent() && undeletedClaims(begun.get()).isEmpty()) {
-            steps.say()
-                    .accept("The old claims are deleted already. It would start " + name() + ".");
+            steps.say().accept("The old PVCs are deleted already. It would start " + name() + ".");
             return;
         }
         Questions cluster = environment.read();
@@ -178,7 +177,7 @@ public final class MemberMove {
             if (isUnderWay(begun.get())) {
                 throw new CommandFailed(
                         ExitCode.NO,
-                        "%s has started with new claims and with the old %s; look at the member, then end the move: %s"
+                        "%s has started with new PVCs and with the old %s; look at the member, then end the move: %s"
                                 .formatted(
                                         member.name(),
                                         String.join(", ", undeletedClaims(begun.get()).keySet()),
@@ -207,7 +206,7 @@ public final class MemberMove {
             hold(checked, parks);
             CheckedMove again = checkedAgain(checked.go(), progress);
             for (ClaimState claim : again.go().claims()) {
-                steps.say().accept("Deleting claim " + claim.name() + ".");
+                steps.say().accept("Deleting PVC " + claim.name() + ".");
                 again.decision().delete(member, claim);
             }
         } catch (CommandFailed e) {
@@ -261,7 +260,7 @@ public final class MemberMove {
         if (!held || !uids(go).equals(uids(before))) {
             throw new CommandFailed(
                     ExitCode.NO,
-                    "the pod or the claims of %s have changed meanwhile".formatted(member.name()));
+                    "the pod or the PVCs of %s have changed meanwhile".formatted(member.name()));
         }
         return checked;
     }
@@ -273,7 +272,7 @@ public final class MemberMove {
     private CommandFailed undone(CommandFailed failure, MoveProgress progress) {
         try {
             if (isUnderWay(progress)) {
-                return failure.followedBy(List.of("Some of its claims are deleted. " + AGAIN));
+                return failure.followedBy(List.of("Some of its PVCs are deleted. " + AGAIN));
             }
             member.write(new Notes(progress.wasParked(), Optional.empty()));
             return failure.followedBy(
@@ -309,7 +308,7 @@ public final class MemberMove {
             member.write(Notes.NONE);
             return node;
         } catch (CommandFailed e) {
-            throw e.followedBy(List.of("Its old claims are deleted. " + AGAIN));
+            throw e.followedBy(List.of("Its old PVCs are deleted. " + AGAIN));
         }
     }
 

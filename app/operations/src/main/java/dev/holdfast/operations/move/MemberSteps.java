@@ -116,7 +116,7 @@ public record MemberSteps(MemberApi member, MoveDeadline waiting, Consumer<Strin
             if (!gone) {
                 throw new CommandFailed(
                         ExitCode.UNAVAILABLE,
-                        "claim %s is still being deleted; see what holds it: %s"
+                        "PVC %s is still being deleted; see what holds it: %s"
                                 .formatted(
                                         old.getKey(),
                                         Kubectl.of(

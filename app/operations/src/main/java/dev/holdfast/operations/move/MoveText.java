@@ -55,7 +55,7 @@ public final class MoveText {
                 || !agreed.claims().equals(now.claims())) {
             throw new CommandFailed(
                     ExitCode.NO,
-                    "the pod or the claims of %s have changed meanwhile; run the command again"
+                    "the pod or the PVCs of %s have changed meanwhile; run the command again"
                             .formatted(agreed.pod().key()));
         }
     }
@@ -77,12 +77,12 @@ public final class MoveText {
                 "",
                 switch (go.way()) {
                     case WAIT -> pod.key() + " is ending or starting already.";
-                    case PARK -> pod.key() + " can be parked. Its claims stay.";
+                    case PARK -> pod.key() + " can be parked. Its PVCs stay.";
                     case EVICT -> moves + ", by an eviction.";
                     case PARK_AND_EMPTY, EVICT_AND_EMPTY -> moves + ", but only without its data.";
                 });
         if (!go.claims().isEmpty()) {
-            lines.add("", "These claims are deleted:");
+            lines.add("", "These PVCs are deleted:");
             go.claims().forEach(claim -> lines.add("  - ", claim(view, claim, disks)));
         } else if (go.deletesData()) {
             lines.add("", "Its data is deleted with its pod.");
@@ -90,14 +90,14 @@ public final class MoveText {
         if (go.deletesData()) {
             lines.add(
                     "",
-                    "It starts empty, and the other members must fill it. Some databases need a step of their own for that: see the manual of yours.");
+                    "It starts empty, and must resync from the other members. Some databases need a step of their own for that: see the manual of yours.");
         }
         go.cautions().forEach(caution -> lines.add("", caution));
         go.beforeNewClaims(view)
                 .ifPresent(first -> {
                     lines.add(
                             "",
-                            "Warning: %s, so the new volumes could get no copy there. Fix that before the claims are deleted."
+                            "Warning: %s, so the new volumes could get no copy there. Fix that before the PVCs are deleted."
                                     .formatted(first.cause()));
                     lines.toDo(ToDo.of(first));
                 });

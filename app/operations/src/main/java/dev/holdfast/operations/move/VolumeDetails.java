@@ -70,7 +70,7 @@ record VolumeDetails(List<PersistentVolume> all) {
                 throw refused(
                         go,
                         lack(view, name)
-                                + ", so the new claim may get any free volume; use a class with volumeBindingMode: WaitForFirstConsumer");
+                                + ", so the new PVC may get any free volume; use a class with volumeBindingMode: WaitForFirstConsumer");
             }
             if (made == null || made.provisioner().equals(StorageClassState.NO_PROVISIONER)) {
                 needs.add(new Need(name, request(template).getNumericalAmount()));
@@ -132,7 +132,7 @@ record VolumeDetails(List<PersistentVolume> all) {
                         .filter(had -> had.compareTo(asked) > 0)
                         .forEach(had ->
                                 warnings.add(
-                                        "Warning: the new claim %s asks for %s, and its old volume has %s. Check first that the data fits."
+                                        "Warning: the new PVC %s asks for %s, and its old volume has %s. Check first that the data fits."
                                                 .formatted(claim.name(), asked, had)));
             }
         }

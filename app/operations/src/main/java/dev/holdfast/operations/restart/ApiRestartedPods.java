@@ -24,7 +24,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The {@link RestartedPods} of a real cluster. The client stays the caller's. */
+/** The {@link RestartedPods} of a real cluster. The caller closes the client. */
 record ApiRestartedPods(KubernetesClient client) implements RestartedPods {
     private static final ApiResource DEPLOYMENT =
             new ApiResource("apps", "v1", "deployments", "Deployment", true);
@@ -59,7 +59,7 @@ record ApiRestartedPods(KubernetesClient client) implements RestartedPods {
     }
 
     private static String note(PodState pod) {
-        return "Holdfast evicted pod %s from node %s, to restart it beside a copy of its volumes. To opt out, annotate %s with %s=false"
+        return "Holdfast evicted pod %s from node %s, to restart it on a node with a copy of its volumes. To opt out, annotate %s with %s=false"
                 .formatted(
                         pod.name(),
                         pod.node().orElseThrow(),

@@ -288,7 +288,7 @@ public record RestartPlan(
             lines.add(
                     "",
                     skipped.isEmpty() && unlisted == 0
-                            ? "No pod runs away from its copies."
+                            ? "No pod is remote."
                             : "No pod is restarted.");
         } else {
             lines.add("", "A restart brings these pods to their copies, one at a time:")

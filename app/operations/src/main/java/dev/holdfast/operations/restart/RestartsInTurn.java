@@ -105,7 +105,7 @@ public final class RestartsInTurn {
                 case Attempt.Needless() -> skip(step, NEEDLESS);
                 case Attempt.Refused(String why) ->
                         throw stopped(
-                                "after %s, %s may not go: %s"
+                                "after %s, %s may not be evicted: %s"
                                         .formatted(
                                                 DrainProgress.text(patience),
                                                 step.pod().key(),
@@ -244,7 +244,10 @@ public final class RestartsInTurn {
             if (cluster.now().isAfter(start.plus(patience))) {
                 return new Attempt.Refused(refusal.get());
             }
-            sayWaiting(start, patience, "%s may not go: %s".formatted(pod.key(), refusal.get()));
+            sayWaiting(
+                    start,
+                    patience,
+                    "%s may not be evicted: %s".formatted(pod.key(), refusal.get()));
             cluster.pause(LOOK_AGAIN);
         }
     }
@@ -328,7 +331,7 @@ public final class RestartsInTurn {
                 progress.say(
                         Event.moved,
                         List.of(),
-                        "%s is Ready on %s, beside its copy"
+                        "%s is Ready on %s, which has a copy of its volume"
                                 .formatted(next.key(), next.node().orElseThrow()));
                 return;
             }

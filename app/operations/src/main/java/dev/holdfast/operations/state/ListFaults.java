@@ -67,7 +67,7 @@ public record ListFaults(ClusterView view, List<DumpFinding> errors, Map<String,
     Optional<String> unusable() {
         if (refused.containsKey("nodes") || refused.containsKey("pods")) {
             return Optional.of(
-                    "nothing can be judged without the permission to list nodes and pods");
+                    "nothing can be checked without the permission to list nodes and pods");
         }
         return view.nodeCount() == 0
                 ? Optional.of(

@@ -27,7 +27,7 @@ public record LoadedQuestions(
             "run: holdfast dump, or: kubectl get nodes,pods,pv,pvc,storageclasses,csinodes,statefulsets,deployments,pdb -A -o yaml";
 
     /** Begins the error for a state without nodes, in which no failure can be judged. */
-    public static final String NO_NODES = "the state has no nodes, so nothing can be judged; ";
+    public static final String NO_NODES = "the state has no nodes, so nothing can be checked; ";
 
     /**
      * Throws with this exit code if nothing can be judged.

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /** What a person does in Longhorn between two runs of a drain. */
 record Administrator(LateLonghorn longhorn) {
-    private static final String VOLUME = "(?:claim ns/|volume )(v\\d)(?: of longhorn)?";
+    private static final String VOLUME = "(?:PVC ns/|volume )(v\\d)(?: of longhorn)?";
 
     private static final Pattern DELETE =
             Pattern.compile("delete the replicas? of " + VOLUME + " on ([^.;\\n]*)");
@@ -18,9 +18,9 @@ record Administrator(LateLonghorn longhorn) {
                 .filter(line -> DELETE.matcher(line).find())
                 .reduce((_, last) -> last)
                 .ifPresent(this::deleteReplicas);
-        if (output.contains("start a pod with the claim")) {
+        if (output.contains("start a pod with the PVC")) {
             output.lines()
-                    .filter(line -> line.contains("start a pod with the claim"))
+                    .filter(line -> line.contains("start a pod with the PVC"))
                     .flatMap(line -> Pattern.compile("\\bv\\d\\b").matcher(line).results())
                     .map(MatchResult::group)
                     .distinct()

@@ -43,7 +43,7 @@ final class CopiesTest extends Drains {
         drain(List.of("a1"));
 
         assertThat(cluster.elapsed().toSeconds()).isBetween(300L, 310L);
-        assertThat(out.toString()).contains("claim ns/data-web has 1 of 2 current copies");
+        assertThat(out.toString()).contains("PVC ns/data-web has 1 of 2 current copies");
     }
 
     @Test
@@ -154,6 +154,6 @@ final class CopiesTest extends Drains {
 
         assertThat(baseline.awaited(silent, false, false, false)).isEmpty();
         assertThat(baseline.awaited(rebuilding, false, false, false))
-                .containsExactly("claim ns/data-db-0 has 1 of 2 current copies");
+                .containsExactly("PVC ns/data-db-0 has 1 of 2 current copies");
     }
 }

@@ -95,7 +95,8 @@ final class DrainTest extends Drains {
 
         drain(List.of("a1"));
 
-        assertThat(out.toString()).containsOnlyOnce("ns/db-0 may not go: the budget is spent");
+        assertThat(out.toString())
+                .containsOnlyOnce("ns/db-0 may not be evicted: the budget is spent");
         assertThat(cluster.reboots).containsExactly("a1");
     }
 
@@ -181,7 +182,7 @@ final class DrainTest extends Drains {
         cluster.state.change("db-0", pod -> pod.ready = false);
 
         assertThat(stopped(List.of("a2", "b1", "c2")))
-                .contains("1 node cannot go now:\n  b1: HF4001");
+                .contains("1 node cannot be drained now:\n  b1: HF4001");
         assertThat(cluster.reboots).containsExactlyInAnyOrder("a2", "c2");
     }
 

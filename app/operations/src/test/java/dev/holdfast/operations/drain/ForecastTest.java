@@ -32,7 +32,7 @@ final class ForecastTest extends Drains {
         longhorn.model.close("b1");
         used(ALL);
 
-        assertThat(stopped(List.of("b1"))).contains("claim ns/v", "b1 has scheduling switched off");
+        assertThat(stopped(List.of("b1"))).contains("PVC ns/v", "b1 has scheduling switched off");
         assertThat(out.toString()).doesNotContain("Cordoned").contains("--skip-recovery");
 
         drain(List.of("b1"), Flag.SKIP_RECOVERY);
@@ -63,7 +63,7 @@ final class ForecastTest extends Drains {
 
         assertThat(out.toString())
                 .containsSubsequence(
-                        "last copy of claim ns/v", "offline-replica-rebuilding", "Wave 1");
+                        "last copy of PVC ns/v", "offline-replica-rebuilding", "Wave 1");
         assertThat(cluster.commands).doesNotContain("b1");
     }
 
@@ -74,7 +74,7 @@ final class ForecastTest extends Drains {
         drain(List.of("a1"));
 
         assertThat(cluster.evictions).containsExactly("v", "instance-manager-a1");
-        assertThat(out.toString()).doesNotContain("To do", "may not go", "Budget");
+        assertThat(out.toString()).doesNotContain("To do", "may not be evicted", "Budget");
     }
 
     @Test
@@ -96,7 +96,7 @@ final class ForecastTest extends Drains {
 
         drain(SIX);
 
-        assertThat(out.toString()).doesNotContain("kubectl uncordon", "cannot go");
+        assertThat(out.toString()).doesNotContain("kubectl uncordon", "cannot be drained");
     }
 
     @Test

@@ -62,7 +62,7 @@ final class InTurnTest extends Drains {
     @Test
     void noneLeavesIfThoseThatMustStayAreTooMany() {
         run(crowded("db-0@a1", "db-1@a1", "db-2@a1").local("db-0", "a1").local("db-1", "a1"));
-        assertThat(stopped(NODE)).contains("1 node cannot go now");
+        assertThat(stopped(NODE)).contains("1 node cannot be drained now");
         assertThat(cluster.evictions).isEmpty();
     }
 

@@ -36,7 +36,10 @@ final class OrdinaryDrainsTest extends Drains {
         stopped(all);
         assertThat(out.toString())
                 .containsSubsequence(
-                        "c1 cannot go until", "--accept-pause", "Cordoned a1, b1", "2 of 3 done");
+                        "c1 cannot be drained until",
+                        "--accept-pause",
+                        "Cordoned a1, b1",
+                        "2 of 3 done");
 
         drain(all, Flag.ACCEPT_PAUSE);
         assertThat(cluster.reboots).containsExactly("a1", "b1", "c1");

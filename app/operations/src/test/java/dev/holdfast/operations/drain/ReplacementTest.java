@@ -74,7 +74,7 @@ final class ReplacementTest extends Drains {
         drain(List.of("a1"), Flag.REPLACE);
         assertThat(out.toString())
                 .contains(
-                        "delete the replica of claim ns/v1 on a1 in longhorn, before the volume is attached");
+                        "delete the replica of PVC ns/v1 on a1 in longhorn, before the volume is attached");
         cluster.pause(Duration.ofMinutes(2));
         administrator.addReplica("v1");
         assertThat(longhorn.model.withLastWrite("v1")).containsExactly("b1");
@@ -130,7 +130,7 @@ final class ReplacementTest extends Drains {
 
         assertThat(out.toString())
                 .contains(
-                        "Waiting for a1: PodDisruptionBudget longhorn-system/instance-manager-a1 keeps",
+                        "Waiting for a1: PodDisruptionBudget longhorn-system/instance-manager-a1 blocks",
                         "kubectl taint node a1 node.kubernetes.io/out-of-service",
                         "ns/v1 is not Ready on b1")
                 .doesNotContain("Back and current");

@@ -325,7 +325,7 @@ final class ReplicaRemovalTest extends Drains {
 
         assertThat(out.toString().lines().takeWhile(line -> !line.contains("Cordoned")))
                 .anyMatch(line ->
-                        line.contains("claim ns/v1 would have only one current copy")
+                        line.contains("PVC ns/v1 would have only one current copy")
                                 && line.contains("block-for-eviction"));
     }
 

@@ -204,7 +204,7 @@ final class MemberMoveTest implements MoveEnvironment, EvictionGate.Signs {
     void aBetterNodeThatClosesAfterTheParkingDeletesNothing() {
         member.whenStopped = () -> member.cluster.change(NodeState::cordoned, "c1");
 
-        assertThatThrownBy(this::move).hasMessageContaining("no better node has room");
+        assertThatThrownBy(this::move).hasMessageContaining("no better node has free capacity");
         assertUntouched();
     }
 

@@ -20,7 +20,7 @@ public final class SecretStore implements AuthorityStore {
     private final String namespace;
     private final String name;
 
-    /** The client stays the caller's. */
+    /** The caller closes the client. */
     public SecretStore(KubernetesClient client, String namespace, String name) {
         // A listener waits for the answer, and asks again.
         this.client = ClusterClient.impatient(client);

@@ -51,7 +51,7 @@ public final class TrustedRoots implements LeaderTask {
     private Instant reconciledAt = Instant.EPOCH;
 
     /**
-     * The client stays the caller's.
+     * The caller closes the client.
      *
      * @param secret name of the authority's Secret; the ConfigMap is called after it
      * @param withClient whether a client certificate is wanted

@@ -13,7 +13,7 @@ public final class WatchedSecret implements AuthorityStore {
     private final SecretStore store;
     private final WatchedRead<Content> content;
 
-    /** The client stays the caller's. */
+    /** The caller closes the client. */
     public WatchedSecret(KubernetesClient client, String namespace, String name) {
         this.store = new SecretStore(client, namespace, name);
         this.content = new WatchedRead<>(client, "Secret", namespace, name, store::read);

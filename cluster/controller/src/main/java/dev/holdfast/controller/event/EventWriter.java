@@ -34,7 +34,7 @@ final class EventWriter {
     private final Clock clock;
     private final EventLimits limits = new EventLimits();
 
-    /** The client stays the caller's. */
+    /** The caller closes the client. */
     EventWriter(KubernetesClient client, String instance, Clock clock) {
         this.client = client;
         this.instance = instance;

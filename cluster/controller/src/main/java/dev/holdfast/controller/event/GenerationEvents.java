@@ -19,7 +19,7 @@ public final class GenerationEvents {
     private final EventWriter warnings;
 
     /**
-     * The client stays the caller's.
+     * The caller closes the client.
      *
      * @param instance who we are, at most 128 characters
      */

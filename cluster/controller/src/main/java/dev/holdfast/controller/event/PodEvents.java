@@ -22,7 +22,7 @@ public final class PodEvents {
     private final EventWriter writer;
 
     /**
-     * The client stays the caller's.
+     * The caller closes the client.
      *
      * @param instance who we are, at most 128 characters
      */

@@ -25,7 +25,7 @@ public final class PolicyEvents {
     private final EventWriter writer;
 
     /**
-     * The client stays the caller's.
+     * The caller closes the client.
      *
      * @param instance who we are, at most 128 characters
      */

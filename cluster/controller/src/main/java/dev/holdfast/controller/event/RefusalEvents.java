@@ -46,7 +46,7 @@ public final class RefusalEvents implements AutoCloseable {
                     new ThreadPoolExecutor.DiscardPolicy());
 
     /**
-     * The client stays the caller's.
+     * The caller closes the client.
      *
      * @param instance who we are, at most 128 characters
      * @param evictions is told the key of each policy whose member was not evicted
@@ -100,7 +100,7 @@ public final class RefusalEvents implements AutoCloseable {
                                     "Preempt",
                                     "Holdfast did not let this pod preempt others. "
                                             + causes
-                                            + ". Make room, or add a node.")));
+                                            + ". Free up CPU and memory, or add a node.")));
         }
     }
 

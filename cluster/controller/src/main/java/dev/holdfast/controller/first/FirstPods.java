@@ -106,7 +106,7 @@ public final class FirstPods extends Reconciler {
     }
 
     /**
-     * In a cluster; the client stays the caller's.
+     * In a cluster; the caller closes the client.
      *
      * @param leads asked before each write
      * @param guarded whether the API server asks about the bindings and volumes of an enforced

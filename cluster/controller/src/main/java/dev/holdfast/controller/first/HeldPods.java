@@ -26,7 +26,7 @@ final class HeldPods implements FirstPods.Writes {
 
     private final KubernetesClient client;
 
-    /** The client stays the caller's. */
+    /** The caller closes the client. */
     HeldPods(KubernetesClient client) {
         this.client = ClusterClient.impatient(client);
     }

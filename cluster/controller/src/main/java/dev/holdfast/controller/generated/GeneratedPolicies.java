@@ -69,7 +69,7 @@ public final class GeneratedPolicies extends Reconciler {
     }
 
     /**
-     * The client stays the caller's.
+     * The caller closes the client.
      *
      * @param presets asked only once a namespace is protected
      * @param zones the zones that each policy is to list; may be empty

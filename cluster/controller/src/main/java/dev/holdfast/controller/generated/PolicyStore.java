@@ -36,7 +36,7 @@ final class PolicyStore {
 
     private final KubernetesClient client;
 
-    /** The client stays the caller's. */
+    /** The caller closes the client. */
     PolicyStore(KubernetesClient client) {
         this.client = ClusterClient.impatient(client);
     }

@@ -30,7 +30,7 @@ final class DeploymentObjects implements OwnDeployment {
     private final String namespace;
     private final String name;
 
-    /** The client stays the caller's. */
+    /** The caller closes the client. */
     DeploymentObjects(KubernetesClient client, String namespace, String name) {
         this.client = ClusterClient.impatient(client);
         this.namespace = namespace;

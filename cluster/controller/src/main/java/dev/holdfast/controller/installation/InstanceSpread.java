@@ -29,6 +29,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>In both cases another instance is Ready. The PodDisruptionBudget protects that one from a
  * concurrent drain.
+ *
+ * <p>To spread the instances, their nodes must have renewed their Leases since all became ready,
+ * and no rollout may be in progress. A node elsewhere must be Ready and uncordoned, and fit the
+ * pod's node selector and tolerations.
  */
 public final class InstanceSpread implements LeaderTask {
     /** Between two reconciles. */
@@ -69,7 +73,7 @@ public final class InstanceSpread implements LeaderTask {
         this.nextReconcile = nanos.getAsLong();
     }
 
-    /** The pods of a Deployment; the client stays the caller's. */
+    /** The pods of a Deployment; the caller closes the client. */
     public static InstanceSpread of(KubernetesClient client, String namespace, String deployment) {
         return new InstanceSpread(
                 new DeploymentObjects(client, namespace, deployment), System::nanoTime);

@@ -29,7 +29,7 @@ public final class SchedulerVersion implements LeaderTask {
     private long nextCheck = System.nanoTime();
     private volatile Optional<Mismatch> mismatch = Optional.empty();
 
-    /** The client stays the caller's. */
+    /** The caller closes the client. */
     public SchedulerVersion(KubernetesClient client, String namespace, String deployment) {
         this.deployment = new DeploymentObjects(client, namespace, deployment);
     }

@@ -32,7 +32,7 @@ public final class ApiServerOwners implements MemberOwners {
 
     private final KubernetesClient client;
 
-    /** The client stays the caller's. */
+    /** The caller closes the client. */
     public ApiServerOwners(KubernetesClient client) {
         this.client = client;
     }

@@ -84,7 +84,7 @@ public final class ApiServerState implements CurrentState {
     private final Supplier<PresetResources> resources;
 
     /**
-     * The client stays the caller's.
+     * The caller closes the client.
      *
      * @param storage tells which pods serve copies of volumes
      * @param resources what presets read besides the pods

@@ -23,7 +23,7 @@ public final class LedgerWatch {
     /**
      * Starts to watch.
      *
-     * @param client tries again; it stays the caller's
+     * @param client tries again; the caller closes it
      * @param ledgers remembers them
      * @param restores how many times etcd was restored from a backup
      * @param written is told of each ledger that is new or changed

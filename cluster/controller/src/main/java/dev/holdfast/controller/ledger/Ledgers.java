@@ -22,7 +22,7 @@ public final class Ledgers {
     private final KubernetesClient client;
     private final Map<String, Ledger> recent = new ConcurrentHashMap<>();
 
-    /** The client stays the caller's. */
+    /** The caller closes the client. */
     public Ledgers(KubernetesClient client) {
         this.client = client;
     }

@@ -54,7 +54,7 @@ public final class RefusedRestarts implements AutoCloseable {
         this.guard = guard;
     }
 
-    /** The client stays the caller's. */
+    /** The caller closes the client. */
     public static RefusedRestarts start(
             Supplier<ViewState> views, KubernetesClient client, Guard guard) {
         RefusedRestarts restarts = new RefusedRestarts(views, client, guard);

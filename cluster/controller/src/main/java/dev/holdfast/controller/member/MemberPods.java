@@ -29,7 +29,7 @@ final class MemberPods implements MemberReconciler.Writes {
 
     private final KubernetesClient client;
 
-    /** The client stays the caller's. */
+    /** The caller closes the client. */
     MemberPods(KubernetesClient client) {
         // A refused eviction is tried again with the next reconcile, not within the call.
         this.client = ClusterClient.impatient(client);

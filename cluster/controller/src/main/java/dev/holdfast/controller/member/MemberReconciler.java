@@ -91,7 +91,7 @@ public final class MemberReconciler extends Reconciler {
     }
 
     /**
-     * In a cluster; the client stays the caller's.
+     * In a cluster; the caller closes the client.
      *
      * @param hooked whether the API server asks about new pods of a policy, by its key. Where it
      *     does not, nobody would hold a parked member, and it would be evicted again and again

@@ -49,7 +49,7 @@ public final class MissingMembers extends Reconciler {
         this.wake = wake;
     }
 
-    /** In a cluster; the client stays the caller's. */
+    /** In a cluster; the caller closes the client. */
     public static MissingMembers of(KubernetesClient client, BooleanSupplier leads) {
         MemberPods pods = new MemberPods(client);
         return new MissingMembers(pod -> pods.wake(pod, Instant.now()), leads, System::nanoTime);

@@ -65,7 +65,7 @@ public final class StrandedPods implements LeaderTask {
         this.clock = clock;
     }
 
-    /** In a cluster; the client stays the caller's. */
+    /** In a cluster; the caller closes the client. */
     public static StrandedPods of(
             KubernetesClient client, Supplier<Schedulers> schedulers, BooleanSupplier leads) {
         MemberPods pods = new MemberPods(client);

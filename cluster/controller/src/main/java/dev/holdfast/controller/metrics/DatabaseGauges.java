@@ -85,7 +85,7 @@ public final class DatabaseGauges implements LeaderTask, MultiCollector {
                                 row -> is(row.status, Result.FAIL)),
                         state(
                                 "risk_accepted",
-                                "1 while only goals of single pods fail whose pause is accepted",
+                                "1 while only goals of single pods fail whose downtime is accepted",
                                 rows,
                                 row -> isAccepted(view, row.key, row.status)),
                         state(

@@ -63,7 +63,7 @@ public final class LocalityGauge implements LeaderTask, MultiCollector {
                         new GaugeSnapshot(
                                 new MetricMetadata(
                                         "holdfast_locality_pods",
-                                        "Pods that are beside a current copy of their volumes, in the zone of one, or remote"),
+                                        "Pods that are on a node with a current copy of their volumes, in the zone of one, or remote"),
                                 series),
                         new GaugeSnapshot(
                                 new MetricMetadata(

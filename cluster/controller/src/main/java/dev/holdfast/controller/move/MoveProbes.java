@@ -57,7 +57,7 @@ record MoveProbes(MoveApi api, MoveRoom room) {
         if (node.isEmpty()) {
             return new Wait(
                     MoveState.NoRoom,
-                    "no room was found for %s on %s"
+                    "no free capacity was found for %s on %s"
                             .formatted(move.pod().name(), Wording.names(move.to())),
                     RETRY_DELAY);
         }

@@ -244,7 +244,7 @@ final class PolicyMoves {
             return Optional.of(
                     new Wait(
                             MoveState.WaitingForTurn,
-                            "the new spec is not judged yet",
+                            "the new spec is not checked yet",
                             MovesBack.GAP));
         }
         for (String type : List.of("AdmissionReady", "Ready")) {

@@ -95,7 +95,7 @@ public final class Nominations implements LeaderTask {
     }
 
     /**
-     * Starts to watch all pods for their room; the client stays the caller's.
+     * Starts to watch all pods for their room; the caller closes the client.
      *
      * @param leads asked before each write
      * @param limit how long a pod may hold room without using it

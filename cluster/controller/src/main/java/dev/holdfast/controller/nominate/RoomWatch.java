@@ -30,7 +30,7 @@ final class RoomWatch implements AutoCloseable {
     }
 
     /**
-     * Starts to watch; the client stays the caller's.
+     * Starts to watch; the caller closes the client.
      *
      * @param restores how many times etcd was restored from a backup
      */

@@ -93,7 +93,7 @@ public final class Placeholders extends Reconciler {
     }
 
     /**
-     * Placeholders in a namespace; the client stays the caller's.
+     * Placeholders in a namespace; the caller closes the client.
      *
      * @param leads asked before each write
      */

@@ -36,7 +36,7 @@ public final class ApiServerProbePods implements ProbePods {
     private final String namespace;
     private String uid = "";
 
-    /** The client stays the caller's. */
+    /** The caller closes the client. */
     public ApiServerProbePods(KubernetesClient client, String namespace) {
         this.client = ClusterClient.impatient(client);
         this.namespace = namespace;

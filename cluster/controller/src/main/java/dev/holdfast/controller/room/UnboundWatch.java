@@ -43,7 +43,7 @@ public final class UnboundWatch implements AutoCloseable {
     private long restored;
 
     /**
-     * Starts without waiting. The client stays the caller's.
+     * Starts without waiting. The caller closes the client.
      *
      * @param restores how many times etcd was restored from a backup
      */

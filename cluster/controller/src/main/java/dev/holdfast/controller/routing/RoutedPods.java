@@ -17,7 +17,7 @@ final class RoutedPods implements Routing.Pods {
 
     private final KubernetesClient client;
 
-    /** The client stays the caller's. */
+    /** The caller closes the client. */
     RoutedPods(KubernetesClient client) {
         // What fails is decided again with the next reconcile, by the reports of that time.
         this.client = ClusterClient.impatient(client);

@@ -76,7 +76,7 @@ public final class Routing extends Reconciler {
     }
 
     /**
-     * In a cluster; the client stays the caller's.
+     * In a cluster; the caller closes the client.
      *
      * @param leads asked before each write
      */

@@ -21,7 +21,7 @@ final class PolicyObjects implements PolicyStatuses.Store {
     /** One step of a JSON patch (RFC 6902), for which fabric8 has no model. */
     record Operation(String op, String path, Object value) {}
 
-    /** The client stays the caller's. */
+    /** The caller closes the client. */
     PolicyObjects(KubernetesClient client) {
         this.client = client;
     }

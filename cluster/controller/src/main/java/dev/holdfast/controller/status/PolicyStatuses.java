@@ -135,7 +135,7 @@ public final class PolicyStatuses extends Reconciler {
     }
 
     /**
-     * In a cluster; the client stays the caller's.
+     * In a cluster; the caller closes the client.
      *
      * @param refused the objects that cannot be read, with what is wrong with each
      * @param coverage whether the API server asks about new pods of a policy, by its key; absent

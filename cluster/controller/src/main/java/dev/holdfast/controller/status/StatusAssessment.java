@@ -188,7 +188,7 @@ final class StatusAssessment {
     PolicyStatus unknown(Optional<String> unreadable, Optional<PolicyStatus> before) {
         String why =
                 unreadable.orElse(
-                        "the pods, claims and StatefulSets of this namespace are not listed yet;"
+                        "the pods, PVCs and StatefulSets of this namespace are not listed yet;"
                                 + " Holdfast's log says why");
         long generation = before.map(PolicyStatus::observedGeneration).orElse(0L);
         Conditions conditions = new Conditions(before, generation, now);

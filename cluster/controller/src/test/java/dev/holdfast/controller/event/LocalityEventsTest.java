@@ -68,7 +68,7 @@ final class LocalityEventsTest {
                 "on a1, the node is cordoned",
                 "closer to its other replicas",
                 "no node was known",
-                "kube-scheduler found no room"
+                "kube-scheduler found no free capacity"
             })
     void aRemotePodGetsOneEventWithItsCause(String cause) {
         switch (cause.split(" ", -1)[0]) {

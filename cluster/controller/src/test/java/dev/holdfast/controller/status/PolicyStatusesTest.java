@@ -208,7 +208,7 @@ final class PolicyStatusesTest extends StatusScene {
 
         assertThat(store.condition("Safe").message())
                 .isEqualTo(
-                        "it is stopped: no member has a pod, and its data is on the claim data-db-0");
+                        "it is stopped: no member has a pod, and its data is on the PVC data-db-0");
         assertThat(store.condition("Stopped").status()).isEqualTo(Condition.Status.True);
     }
 

@@ -166,7 +166,7 @@ final class HookCallsKT extends RunningLeader {
                 cluster.kubeconfigFor(
                         "system:serviceaccount:holdfast:holdfast", "system:serviceaccounts");
         Path other = cluster.kubeconfig();
-        cluster.await(() -> calls(other, namespace, "pvc/member", choose), "a call for the claim");
+        cluster.await(() -> calls(other, namespace, "pvc/member", choose), "a call for the PVC");
 
         assertThat(calls(other, namespace, "pvc/canary", choose)).isFalse();
         assertThat(calls(other, namespace, "pvc/plain", choose)).isFalse();

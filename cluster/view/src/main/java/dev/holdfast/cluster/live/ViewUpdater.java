@@ -329,7 +329,7 @@ final class ViewUpdater implements Runnable {
                                         id,
                                         WellKnown.LOCALITY,
                                         value,
-                                        "pods are not placed beside their volumes. Set it to Preferred, Required or Off"));
+                                        "pods are not placed on the nodes that have their data. Set it to Preferred, Required or Off"));
             }
             case ObservedObject.OfPod(PodState pod) -> {
                 assembly.put(id, new ObservedObject.OfPod(quiet.reduced(pod)));

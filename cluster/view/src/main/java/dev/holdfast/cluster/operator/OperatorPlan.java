@@ -210,7 +210,7 @@ final class OperatorPlan {
         }
         if (claim.chooses()) {
             unknown(
-                    "nothing tells which of the existing volumes claim "
+                    "nothing tells which of the existing volumes PVC "
                             + name
                             + " gets: its template has a volumeName, a selector or an empty storageClassName");
         }

@@ -85,7 +85,7 @@ public final class Operators {
     public static MalformedObjectException tooMany() {
         return new MalformedObjectException(
                 "spec",
-                "asks for too many pods: in one question, the operators' resources may make %d pods and claims"
+                "asks for too many pods: in one question, the operators' resources may make %d pods and PVCs"
                         .formatted(MOST_OBJECTS));
     }
 }

@@ -409,13 +409,13 @@ public record Databases(
         }
         for (String what : facts.needs().notFound().getOrDefault(policy, List.of())) {
             notes.add(
-                    "It needs %s, which was not found. The answer assumes that it works."
+                    "It needs %s, which was not found. The result assumes that it works."
                             .formatted(what));
         }
         for (String cause : facts.unread().getOrDefault(policy, List.of())) {
             notes.add(
                     cause
-                            + ". The answer does not count what these say about health and needed databases.");
+                            + ". The result does not count what these say about health and needed databases.");
         }
         return notes;
     }
@@ -438,7 +438,7 @@ public record Databases(
                                             .toList());
                     String form =
                             database.origin == Origin.PRESET || database.origin == Origin.REPORT
-                                    ? "No policy covers %s, so it is judged as %s. %s"
+                                    ? "No policy covers %s, so it is treated as %s. %s"
                                     : "No policy covers %s. %s. %s";
                     return form.formatted(pod.key(), database.database(), basis.text()).strip();
                 });

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * An evicted pod that fits no other node stays pending, unless Karpenter or cluster-autoscaler adds
  * a node for it. This class tells whether one of them would. It is not thread-safe.
+ *
+ * <p>Karpenter is detected by its node label. cluster-autoscaler is detected by its pod, its
+ * taints, or the ConfigMap {@code kube-system/cluster-autoscaler-status}.
  */
 public final class NodeAutoscalers {
     private static final List<String> KARPENTER =

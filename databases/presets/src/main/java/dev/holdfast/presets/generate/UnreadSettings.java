@@ -111,7 +111,7 @@ public final class UnreadSettings {
         GeneratedState was = stored.generatedState().orElseThrow();
         GeneratedState now = read.generatedState().orElseThrow();
         String differs =
-                "This answer uses settings in %s, which Holdfast may not list, so its status and its guard may differ."
+                "This result uses settings in %s, which Holdfast may not list, so its status and its guard may differ."
                         .formatted(String.join(" and ", was.unread()));
         // Answers show the note only for the roles that rest on an assumption, so all are listed.
         List<String> rolesWithNote = read.spec().roles().stream().map(Role::name).toList();

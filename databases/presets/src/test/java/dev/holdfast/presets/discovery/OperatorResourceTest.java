@@ -141,7 +141,7 @@ final class OperatorResourceTest {
                 .isEqualTo(
                         new PresetBasis(
                                 "",
-                                "A majority of the controllers elects the leader. A node whose pod is gone is known by its claim."));
+                                "A majority of the controllers elects the leader. A node whose pod is gone is known by its PVC."));
     }
 
     @Test

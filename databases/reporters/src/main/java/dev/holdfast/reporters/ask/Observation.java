@@ -12,6 +12,11 @@ import java.util.Set;
 /**
  * What a reporter has found out in one round. A reporter adds every group that there is; equal ones
  * are merged later, and too many are summarised. For one thread.
+ *
+ * <p>A standby cluster is healthy, and results call it a standby. These count as one: Patroni's
+ * standby clusters, CloudNativePG's replica clusters, a Galera whose nodes are all read-only, a
+ * read-only MySQL group with a source, Redis replicas of a master elsewhere without Sentinels, and
+ * ZooKeeper's observers.
  */
 public final class Observation {
     /** A few bytes of a reply can make a group, so their size does not bound the memory. */

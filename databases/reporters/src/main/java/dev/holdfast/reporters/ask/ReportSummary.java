@@ -16,6 +16,11 @@ import java.util.TreeSet;
 /**
  * Replaces groups by rules until a report fits into one object. Each group is one of the choices of
  * its rule, and the engine judges the worst choice: so a summary may add a no, and never a yes.
+ *
+ * <p>Until the report fits, rules replace groups in this order: healthy groups with the same
+ * replica count, quorum and spread over racks, the most numerous first; then groups in which the
+ * same members are behind; then groups in which equally many members are behind, whose rule {@code
+ * lacks} these replicas.
  */
 final class ReportSummary {
     /** Leaves 100 KB for the members. */

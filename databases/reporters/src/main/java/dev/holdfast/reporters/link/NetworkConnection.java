@@ -24,7 +24,12 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link DatabaseConnection} over the network, for one round. */
+/**
+ * A {@link DatabaseConnection} over the network, for one round.
+ *
+ * <p>One HTTP connection to each member stays open between rounds. All other connections end with
+ * their round.
+ */
 public final class NetworkConnection implements DatabaseConnection, AutoCloseable {
     private final Target target;
     private final PodRoutes routes;

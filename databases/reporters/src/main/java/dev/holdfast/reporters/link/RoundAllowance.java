@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The bytes that one round has received, and the memory that it holds for them. Large rounds share
  * a budget. A round never waits for it, so that none delays another. Safe for concurrent use.
+ *
+ * <p>A reply counts together with the data parsed from it, up to about ten times its size. The
+ * first 512 KiB of each round do not count against the shared budget, which is half of the heap.
  */
 final class RoundAllowance {
     /** A small round needs nothing of the budget, so large ones cannot starve it. */

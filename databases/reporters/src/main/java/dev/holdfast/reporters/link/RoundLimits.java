@@ -5,6 +5,8 @@ import java.time.Duration;
 /**
  * What one round may take.
  *
+ * <p>A round may also produce at most 250,000 replica groups, which may take 48 MiB together.
+ *
  * @param connect for the connection of TCP
  * @param member for all that one member is asked at a time, with the handshake of TLS
  * @param round for all questions

@@ -16,7 +16,8 @@ public record AdviceJson(
         Optional<List<String>> namespaces,
         String evidence,
         Optional<LocalityAdvice> locality) {
-    private static final String ONE_AT_A_TIME = "each was tried alone: remove one, then ask again";
+    private static final String ONE_AT_A_TIME =
+            "each was tried alone: remove one, then check again";
 
     /** Converts the advice. This tries the removal of each member, which is slow. */
     public static AdviceJson of(Advice advice) {

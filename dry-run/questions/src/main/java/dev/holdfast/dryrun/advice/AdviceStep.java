@@ -146,7 +146,7 @@ public record AdviceStep(
                                             ? ""
                                             : ", as the manual of the database says");
                     case AddCopy ->
-                            "have the storage system keep a copy of claim " + subject + " on " + to;
+                            "have the storage system keep a copy of PVC " + subject + " on " + to;
                     case AddMember -> "add member " + subject + " on " + to;
                     case AddNode -> "add a node in " + to;
                     case RaiseFactor ->

@@ -23,7 +23,7 @@ public final class AdviceText {
             basis.reports().forEach(report -> lines.add("  ", report.text()));
             basis.needs().forEach(need -> lines.add("  ", "Note: " + need));
             if (role.goals().isEmpty() && basis.needs().isEmpty()) {
-                lines.add("  ", "All goals hold.");
+                lines.add("  ", "The database tolerates all failures that its policy names.");
             }
             lines(role, lines);
             if (basis.generated()) {
@@ -38,15 +38,15 @@ public final class AdviceText {
             if (!redundant.isEmpty()) {
                 lines.add(
                         "  ",
-                        "All goals hold without any one of: "
+                        "The database still tolerates these failures without any one of: "
                                 + String.join(", ", redundant)
-                                + ". Remove one at a time, then ask again.");
+                                + ". Remove one at a time, then check again.");
             }
             if (!role.removal().isEmpty()) {
                 lines.add(
                         "  ",
                         role.removal().stream().noneMatch(MemberRemoval::isRedundant)
-                                ? "No member can be removed with all goals known to hold. The least harmful comes first:"
+                                ? "No member is known to be safe to remove. The least harmful removal comes first:"
                                 : "To remove a member, take the first of these:");
                 lines.table(
                         List.of("MEMBER", "NODE", "GOALS WITHOUT IT", "BECAUSE"),

@@ -268,7 +268,7 @@ public final class FeasibleAdvice {
         return now
                 ? step.by(Kubectl.scale(owner.namespace(), owner.name(), owner.replicas() + count))
                         .but("Under Flux or Argo CD, commit the new replicas instead.")
-                : step.but("Do the other steps first, and ask again once all members run.");
+                : step.but("Do the other steps first, and check again once all members run.");
     }
 
     /**

@@ -49,7 +49,7 @@ public record LocalityAdvice(List<Restart> restarts, int untried, int others) {
 
     void addTo(Lines lines) {
         if (!restarts.isEmpty()) {
-            lines.gap().add("", "A restart would bring these pods to their data:");
+            lines.gap().add("", "A restart would make these pods local:");
             lines.table(
                     List.of("POD", "NODE", "NODE WITH A COPY"),
                     2,
@@ -60,7 +60,7 @@ public record LocalityAdvice(List<Restart> restarts, int untried, int others) {
             lines.gap()
                     .add(
                             "",
-                            "%s away from their data: %d. holdfast locality says whether a label or a copy helps."
+                            "%s that are remote: %d. holdfast locality says whether a label or a copy helps."
                                     .formatted(
                                             restarts.isEmpty() ? "Pods" : "Other pods",
                                             untried + others));

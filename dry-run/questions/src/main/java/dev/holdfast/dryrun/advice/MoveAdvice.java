@@ -44,14 +44,14 @@ final class MoveAdvice {
         if (closed.isPresent()) {
             return step.after(
                     closed.get(),
-                    "%s takes no copy now, so the new volume would be on another node. First %s, and ask again."
+                    "%s takes no copy now, so the new volume would be on another node. First %s, and check again."
                             .formatted(step.to(), closed.get().action()));
         }
         // Without an enforced policy, the step itself says how: by the database's manual.
         boolean saysWhyNot = !replacesWithEmptyMember || before.policy().isEnforced();
         if (before.steps().stream().anyMatch(earlier -> earlier.action() != Action.Uncordon)) {
             return saysWhyNot
-                    ? step.but("Do the steps in turn, and ask again before each move.")
+                    ? step.but("Do the steps in turn, and check again before each move.")
                     : step;
         }
         if (before.policy().rolesOf(pod).stream()
@@ -91,7 +91,7 @@ final class MoveAdvice {
         if (go.deletesData()) {
             cautions.add(
                     pod.name()
-                            + " starts empty, and the other members must fill it. That cannot be undone.");
+                            + " starts empty, and must resync from the other members. That cannot be undone.");
         }
         cautions.addAll(go.cautions());
         go.beforeNewClaims(view)

@@ -41,7 +41,7 @@ final class SingleCopies {
                                                 && onlyCopy(its).equals(shared)))
                 .findFirst()
                 .map(other ->
-                        "The only copies of %s and %s are both on %s. To keep one copy beside each member, %s."
+                        "The only copies of %s and %s are both on %s. To keep one copy on each member's node, %s."
                                 .formatted(pod.name(), other.name(), shared.get(), setting.get()));
     }
 

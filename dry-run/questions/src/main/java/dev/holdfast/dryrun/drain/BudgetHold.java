@@ -90,7 +90,7 @@ public record BudgetHold(
                     .formatted(held, operator.orElseThrow().unless().orElseThrow());
         }
         if (operator.isPresent()) {
-            return "PodDisruptionBudget %s keeps %s".formatted(names, held)
+            return "PodDisruptionBudget %s blocks the eviction of %s".formatted(names, held)
                     + operator.get()
                             .unless()
                             .map(", and its operator does not lift it: "::concat)
@@ -104,13 +104,13 @@ public record BudgetHold(
                     "the PodDisruptionBudgets %s all select %s, so the eviction fails"
                             .formatted(names, held);
             case UNREADY ->
-                    "PodDisruptionBudget %s keeps %s although not Ready: it needs %d Ready, and has %d"
+                    "PodDisruptionBudget %s blocks the eviction of %s, although the pod is not Ready: the PDB needs %d Ready, and has %d"
                             .formatted(names, held, count.desired(), count.healthy());
             case SPENT ->
                     "PodDisruptionBudget %s allows no eviction of %s now: it needs %d Ready, and has %d"
                             .formatted(names, held, count.desired(), count.healthy());
             case IN_TURN ->
-                    "PodDisruptionBudget %s lets only %d of %s go now; the drain then waits until a new pod is Ready%s"
+                    "PodDisruptionBudget %s allows the eviction of only %d of %s now; the drain then waits until a new pod is Ready%s"
                             .formatted(
                                     names,
                                     count.allowed(),

@@ -232,7 +232,7 @@ public record DrainCheck(
                 .budgets()
                 .unread()
                 .map(
-                        "A PodDisruptionBudget that was not read may hold an eviction up: %s."
+                        "A PodDisruptionBudget that was not read may block an eviction: %s."
                                 ::formatted);
     }
 

@@ -31,8 +31,8 @@ public record DrainSteps(List<Change> moves, MembersInTurn turns, List<BudgetHol
     public String how(String node) {
         return node
                 + (turns.moved().isEmpty()
-                        ? " goes once its cordon has made the storage system move the last copies from it."
-                        : " goes once these members have left it in turn, and run elsewhere: "
+                        ? " is drained once its cordon has made the storage system move the last copies from it."
+                        : " is drained once these members have left it in turn, and run elsewhere: "
                                 + Wording.names(turns.moved().stream().map(PodState::key).toList())
                                 + ".");
     }

@@ -21,6 +21,8 @@ import java.util.Optional;
  * The answer of {@code holdfast drain-check} without a node: a row for each node, which says
  * whether it may be drained while all others stay.
  *
+ * <p>The rows are sorted by result (no, unknown, yes), then by zone and node.
+ *
  * @param rows no first, then unknown, then yes; each by zone and name
  * @param replace whether the nodes are replaced, so that their local volumes are lost
  */
@@ -91,7 +93,7 @@ public record DrainTable(List<Row> rows, boolean replace) {
         lines.gap();
         lines.add(
                 "",
-                "Total: %d no, %d unknown, %d yes. Each node is judged on its own."
+                "Total: %d no, %d unknown, %d yes. Each node is checked on its own."
                         .formatted(count(Result.FAIL), count(Result.UNKNOWN), count(Result.HOLD)));
         if (rows.stream().anyMatch(row -> row.check.stranded().isEmpty())) {
             lines.add("", "Whether the members get other nodes was not checked.");
@@ -99,7 +101,7 @@ public record DrainTable(List<Row> rows, boolean replace) {
         evidence().ifPresent(weakest -> lines.add("", weakest.text()));
         return lines.gap()
                 .command("", "All reasons, and what to do:  holdfast drain-check NODE" + option)
-                .command("", "Which nodes may go together:  holdfast waves" + option);
+                .command("", "Which nodes may be down together:  holdfast waves" + option);
     }
 
     private String headline() {

@@ -105,7 +105,7 @@ public record LostCopy(String node, VolumeRepair volume, StorageRemedy.NoRebuild
         return volumes.size() > 1
                         && volumes.stream()
                                 .allMatch(its -> its.view().claimOf(its.volume().name()) != null)
-                ? "claims "
+                ? "PVCs "
                         + Wording.names(volumes.stream().map(VolumeRepair::claim).sorted().toList())
                 : Wording.names(volumes.stream().map(VolumeRepair::subject).sorted().toList());
     }

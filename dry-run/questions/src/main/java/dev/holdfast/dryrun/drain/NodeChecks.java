@@ -78,7 +78,7 @@ final class NodeChecks {
         return bySystem.entrySet().stream()
                 .map(each ->
                         each.getKey()
-                                + " has found no disk for these claims, so they have no data on any node: "
+                                + " has found no disk for these PVCs, so they have no data on any node: "
                                 + Wording.names(each.getValue().stream().sorted().toList()))
                 .reduce((one, other) -> one + ". " + other);
     }
@@ -143,8 +143,8 @@ final class NodeChecks {
                     "The data lets holdfast drain do it in steps: "
                             + (nodes.size() == 1
                                     ? found.steps().how(nodes.getFirst())
-                                    : "these nodes may go one after the other.")
-                            + " Its --dry-run also checks budgets and room.");
+                                    : "these nodes may be drained one after the other.")
+                            + " Its --dry-run also checks PDBs and free capacity.");
         }
         EvictionAnswer answer =
                 found.verdict()
@@ -224,7 +224,7 @@ final class NodeChecks {
                         .map(PodState::key)
                         .toList();
         if (!unjudged.isEmpty()) {
-            return "No known database runs there. These pods have a claim or a StatefulSet, and are not judged as one: "
+            return "No known database runs there. These pods have a PVC or a StatefulSet, and are not checked as a database: "
                     + Wording.names(unjudged);
         }
         if (situation.presets().isEmpty() && !pods.isEmpty()) {

@@ -136,8 +136,8 @@ public final class OperatorBudgets {
                 .<Remedy>map(off ->
                         new Remedy.InWords(
                                 (budget.owned()
-                                                ? "its operator does not lift this budget; if the database can do without it, "
-                                                : "if you wrote this budget, let it allow an eviction; otherwise ")
+                                                ? "its operator does not lift this PDB; if the database can do without it, "
+                                                : "if you wrote this PDB, let it allow an eviction; otherwise ")
                                         + off))
                 .orElse(new BudgetRemedy.LeaveToOperator());
     }
@@ -157,7 +157,9 @@ public final class OperatorBudgets {
             return new Outlook(
                     "no other node can take its machine",
                     new Remedy.InWords(
-                            "add a node that " + pod.key() + " can run on, or make room on one"));
+                            "add a node that "
+                                    + pod.key()
+                                    + " can run on, or free up CPU and memory on one"));
         }
         return rule.needs.stream()
                 .flatMap(condition ->

@@ -67,7 +67,7 @@ public record ReplacedCopies(
 
     /** The reasons in the order of the summary. Their names in lower case are those in JSON. */
     private enum Why {
-        NONE("without a reason to go"),
+        NONE("not known to be safe to destroy"),
         OTHER_COPY("with a current copy on a host that stays"),
         DATABASE("whose data other members have"),
         ACCEPTED("accepted with --accept-data-loss"),
@@ -216,7 +216,7 @@ public record ReplacedCopies(
                                     names.isEmpty() ? "" : " (" + Wording.names(names) + ")",
                                     proofs.getKey()
                                             ? "as a report says"
-                                            : "judged only by their readiness");
+                                            : "as far as their readiness shows");
                 })
                 .collect(Collectors.joining(", "));
     }

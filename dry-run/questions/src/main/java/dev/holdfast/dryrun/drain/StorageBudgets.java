@@ -269,7 +269,7 @@ public final class StorageBudgets {
         if (wiped.isPresent()) {
             return Optional.of(
                     new Outlook(
-                            "%s is set to move the copy of %s from %s first, and may fill the new copy from a wiped one"
+                            "%s is set to move the copy of %s from %s first, and may rebuild the new copy from a wiped one"
                                     .formatted(volume.listed().system(), volume.subject(), node),
                             wiped.get()));
         }

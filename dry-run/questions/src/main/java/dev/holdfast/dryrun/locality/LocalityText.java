@@ -120,7 +120,7 @@ public final class LocalityText {
         return (unknown > 0
                         ? "The copies of %s are unknown. ".formatted(Wording.count(unknown, "pod"))
                         : "")
-                + "Beside a current copy: %d of %s."
+                + "On a node with a current copy: %d of %s."
                         .formatted(beside, Wording.count(beside + away + unknown, "running pod"));
     }
 
@@ -147,7 +147,7 @@ public final class LocalityText {
         if (answer.unlabelled().size() > MOST_COMMANDS) {
             steps.add(
                     ToDo.of(
-                            "To start the pods of all %d namespaces beside their copies, give Holdfast's chart the Helm value locality=%s. For single namespaces, set the label %s=%2$s."
+                            "To start the pods of all %d namespaces locally, give Holdfast's chart the Helm value locality=%s. For single namespaces, set the label %s=%2$s."
                                     .formatted(
                                             answer.unlabelled().size(),
                                             WellKnown.PREFERRED,
@@ -155,14 +155,14 @@ public final class LocalityText {
         } else if (!answer.unlabelled().isEmpty()) {
             steps.add(
                     new ToDo(
-                            "With this label, an installed Holdfast starts pods beside their copies:",
+                            "With this label, an installed Holdfast starts pods on nodes that have their data:",
                             answer.commands()));
         }
         if (!namespaces.isEmpty()) {
             steps.add(
                     ToDo.of(
                             (answer.unlabelled().isEmpty() ? "To" : "Then, to")
-                                    + " restart the remote pods beside their copies, one at a time:",
+                                    + " restart the remote pods so that they run locally, one at a time:",
                             "holdfast move --to-copies "
                                     + (namespaces.size() > 1
                                             ? "-A"
@@ -191,7 +191,11 @@ public final class LocalityText {
         if (one.nodeIsDown()) {
             return "not running";
         }
-        return one.place() == Place.zone ? "remote, in zone" : one.place().name();
+        return switch (one.place()) {
+            case beside -> "local";
+            case zone -> "remote, in zone";
+            case remote, unknown, pending, shared -> one.place().name();
+        };
     }
 
     private static String copies(DataVolume data) {
@@ -228,7 +232,7 @@ public final class LocalityText {
                             .flatMap(data ->
                                     Locality.isUnread(data)
                                             ? Stream.of(
-                                                    "claim %s or its volume was not read"
+                                                    "PVC %s or its volume was not read"
                                                             .formatted(data.mount().claim()))
                                             : Stream.ofNullable(data.unknownCause()))
                             .findFirst()
@@ -274,7 +278,7 @@ public final class LocalityText {
                 }
                 String verb = listed.withData().anyMatch(node::equals) ? "rebuild the" : "add a";
                 steps.add(
-                        "%s copy of claim %s on %s"
+                        "%s copy of PVC %s on %s"
                                 .formatted(
                                         listed.has(node, VolumeState.Copy.State.Rebuilding)
                                                 ? "wait for the"

@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 public final class AnyVersion {
     private static final String NEWER =
-            "The server is newer than this command, and a part of its answer is left out or shown as unknown. Upgrade the command.";
+            "The server is newer than this command, and a part of its result is left out or shown as unknown. Upgrade the command.";
 
     private boolean newer;
 

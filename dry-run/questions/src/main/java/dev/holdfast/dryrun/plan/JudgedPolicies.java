@@ -77,7 +77,7 @@ record JudgedPolicies(PlanObjections objections, boolean ofManifest) {
         if (!scope.isEverything() && pods.stream().noneMatch(scope::has)) {
             if (!objections.isStop(scope)) {
                 objections.doubt(
-                        scope.who() + " has no member to judge with 0 replicas",
+                        scope.who() + " has no member to check with 0 replicas",
                         ToDo.of("ask with 1 replica or more"));
             }
         } else if (!uncovered.isEmpty()

@@ -59,7 +59,7 @@ final class ManifestAccounts {
             }
             if (object.use() != Use.unplanned && !object.nfsMounts().isEmpty()) {
                 objections.note(
-                        "The answer leaves out what %s %s mounts from an NFS server without a claim: %s."
+                        "The result leaves out what %s %s mounts from an NFS server without a PVC: %s."
                                 .formatted(
                                         object.kind(),
                                         object.name(),
@@ -92,7 +92,7 @@ final class ManifestAccounts {
             } else if (object.use() == Use.unplanned) {
                 unrendered.ifPresent(kind ->
                         objections.note(
-                                "No %s is judged. To change that, %s"
+                                "No %s is checked. To change that, %s"
                                         .formatted(kind, kind.howToRender())));
             } else if (object.use() == Use.used && unrendered.isPresent()) {
                 objections.assume(

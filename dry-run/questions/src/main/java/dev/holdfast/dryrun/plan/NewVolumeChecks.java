@@ -90,7 +90,7 @@ final class NewVolumeChecks {
                         ClassFault.of(
                                 storageClass,
                                 rules.knowsRoom() && understood,
-                                "the pod must run beside a copy, and "
+                                "the pod must run on a node with a copy, and "
                                         + (togetherBy.isEmpty()
                                                 ? "none of its nodes takes one"
                                                 : "replicasOnSame needs %d nodes with the %s of one of its nodes"
@@ -145,7 +145,7 @@ final class NewVolumeChecks {
                             ? "no node"
                             : copies == 1 ? "only 1 node" : "only " + copies + " nodes";
             return rules.knowsRoom()
-                    ? "%s %s a %s with room for %s"
+                    ? "%s %s a %s with free space for %s"
                             .formatted(
                                     nodes,
                                     copies > 1 ? "have" : "has",

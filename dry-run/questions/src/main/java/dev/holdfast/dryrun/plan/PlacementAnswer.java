@@ -292,7 +292,7 @@ final class PlacementAnswer {
                     .ifPresent(pod ->
                             objections.podMayNotStart(
                                     pod.key()
-                                            + " gets no node if kube-scheduler gives its room to the manifest's other pods first"));
+                                            + " gets no node if kube-scheduler places the manifest's other pods first"));
             judgeAside(databases, state, others);
         }
     }

@@ -65,7 +65,7 @@ public record PlacementReview(
                     Optional<Map<String, Object>> state,
             @Doc(
                             "An object or a List of objects that are taken as applied: StatefulSets, Deployments, Jobs, Pods, resources of"
-                                    + " CloudNativePG, Strimzi, ECK, Zalando's postgres-operator and the Prometheus operator, ConfigMaps, policies, nodes, StorageClasses or claims.")
+                                    + " CloudNativePG, Strimzi, ECK, Zalando's postgres-operator and the Prometheus operator, ConfigMaps, policies, nodes, StorageClasses or PVCs.")
                     @Schema.Free
                     Optional<Map<String, Object>> apply,
             @Doc("Another number of replicas for the StatefulSet.")
@@ -89,7 +89,7 @@ public record PlacementReview(
     }
 
     @Doc(
-            "A StatefulSet, another object that controls pods, or a database by the name that answers print.")
+            "A StatefulSet, another object that controls pods, or a database by the name that Holdfast prints.")
     public record Subject(
             @Doc("Its namespace.") @Schema.Default("\"default\"") @Schema.Size(min = 1, max = 63)
                     String namespace,
@@ -100,11 +100,11 @@ public record PlacementReview(
         }
     }
 
-    @Doc("The answer to a PlacementReview.")
+    @Doc("The result of a PlacementReview.")
     public record AnswerDocument(
             @Doc("`review.holdfast.dev/v1alpha1`.") @Schema.Required String apiVersion,
             @Doc("`PlacementReview`.") @Schema.Required String kind,
-            @Doc("The answer.") @Schema.Required Status status) {}
+            @Doc("The result.") @Schema.Required Status status) {}
 
     /** The outcome of a question: an answer, or the faults of the request. */
     public sealed interface Conclusion {
@@ -120,7 +120,7 @@ public record PlacementReview(
                 return leftOut == 0 || own.verdict() == Verdict.NO
                         ? own
                         : own.with(
-                                "%s Not judged: %s on these nodes. To judge them, ask without a manifest or a name."
+                                "%s Not checked: %s on these nodes. To check them, run plan without a manifest or a name."
                                         .formatted(
                                                 own.summary(),
                                                 Wording.count(leftOut, "other database")),
@@ -139,7 +139,7 @@ public record PlacementReview(
     }
 
     @Doc(
-            "`yes`: every member has a node and every goal holds; with `lose`: the databases go on working. `unknown` when"
+            "`yes`: every member has a node, and the databases tolerate the failures that their policies name; with `lose`: the databases go on working. `unknown` when"
                     + " something that decides it is not known.")
     public enum Verdict {
         YES("yes"),
@@ -167,10 +167,10 @@ public record PlacementReview(
         }
     }
 
-    @Doc("The answer.")
+    @Doc("The result.")
     public record Status(
-            @Doc("Whether the answer is yes, no or unknown.") @Schema.Required Verdict verdict,
-            @Doc("The answer in a sentence.") @Schema.Required String summary,
+            @Doc("Whether the result is yes, no or unknown.") @Schema.Required Verdict verdict,
+            @Doc("The result in a sentence.") @Schema.Required String summary,
             @Doc("What to do next, where something helps.") Optional<String> next,
             @Doc("The members. Without a subject only those that do not stay where they are.")
                     @Schema.Size(max = 100_000)
@@ -181,7 +181,7 @@ public record PlacementReview(
                     @Schema.Size(max = 100_000)
                     @Schema.Each("One thing.")
                     List<String> notModelled,
-            @Doc("What the answer assumes.")
+            @Doc("What the result assumes.")
                     @Schema.Size(max = 100_000)
                     @Schema.Each("One sentence.")
                     List<String> assumed,
@@ -190,9 +190,10 @@ public record PlacementReview(
                     @Schema.Each("One command for a POSIX shell.")
                     List<String> commands,
             @Doc(
-                            "With `drain`: whether the evictions are allowed now, as `drain-check` says. `verdict` also asks about the time after them. Only with `?fields=all`.")
+                            "With `drain`: whether the evictions are allowed now, as `drain-check` says. `verdict` also covers the time after them. Only with `?fields=all`.")
                     Optional<Verdict> evictions,
-            @Doc("What a similar question answers, where that differs. Only with `?fields=all`.")
+            @Doc(
+                            "The result of a similar check, such as `drain-check`, where that differs. Only with `?fields=all`.")
                     @Schema.Size(max = 100)
                     @Schema.Each("Whole sentences.")
                     List<String> notes,
@@ -206,13 +207,13 @@ public record PlacementReview(
                     @Schema.Each("`NAMESPACE/NAME`.")
                     List<String> operated,
             @Doc(
-                            "What the answer rests on at its weakest: `none`, `assumed`, `declared` or `reported`. Only with `?fields=all`.")
+                            "The weakest evidence that the result is based on: `none`, `assumed`, `declared` or `reported`. Only with `?fields=all`.")
                     Optional<String> evidence,
             @Doc("The reports about the databases. Only with `?fields=all`.")
                     @Schema.Size(max = 100_000)
                     List<ReportUse> reports,
             @Doc(
-                            "What the answer assumes without reports, and how to get them. Only with `?fields=all`.")
+                            "What the result assumes without reports, and how to get them. Only with `?fields=all`.")
                     Optional<String> unasked,
             @Doc("Each object of `apply`, and what became of it. Only with `?fields=all`.")
                     @Schema.Size(max = 100_000)
@@ -220,7 +221,7 @@ public record PlacementReview(
             @Doc("With `apply`: whether all pods get a node. Only with `?fields=all`.")
                     Optional<Verdict> pods,
             @Doc(
-                            "With `apply`: whether the data survives; nothing where no data is judged. Unlike `verdict`, it also counts the volumes of Deployments without a policy. Only with `?fields=all`.")
+                            "With `apply`: whether the data survives; absent if no data is checked. Unlike `verdict`, it also counts the volumes of Deployments without a policy. Only with `?fields=all`.")
                     Optional<Verdict> data,
             @Doc("Why `pods` is `unknown`. Only with `?fields=all`.")
                     Optional<String> podsUnknownBecause,
@@ -375,9 +376,9 @@ public record PlacementReview(
         }
     }
 
-    @Doc("Whether a goal holds, and why.")
+    @Doc("Whether the database tolerates the failure of a goal, and why.")
     public record GoalState(
-            @Doc("Whether it holds.") @Schema.Required PolicyStatus.Result result,
+            @Doc("Whether the failure is tolerated.") @Schema.Required PolicyStatus.Result result,
             @Doc("Whether the data works then, without a further failure.") @Schema.Required
                     boolean works,
             @Doc("Why, for people.") @Schema.Required String because) {}

@@ -365,7 +365,7 @@ record PlacementStatus(
             Databases databases, PlanScope scope, Set<String> policies, List<GoalChange> goals) {
         if (objections.evictionsAllowed()) {
             objections.note(
-                    "drain-check says yes: it asks only whether the evictions are allowed. plan also asks that every member gets a node, and that every goal holds afterwards.");
+                    "drain-check says yes, because it checks only whether the evictions are allowed. plan also checks that every member gets a node, and that the databases then tolerate the failures that their policies name.");
         }
         List<String> lose =
                 scope.drained().stream().map(node -> Domain.NODE_NAME + "=" + node.name()).toList();

@@ -122,7 +122,7 @@ public final class PlacementText {
                         + (partly ? ", as far as they are planned." : ".")
                         + (podsAside ? " The verdict assumes it for pods without data." : ""),
                 "Does the data survive?  "
-                        + status.data().map(PlacementText::answer).orElse("No data was judged")
+                        + status.data().map(PlacementText::answer).orElse("No data was checked")
                         + unrendered(status)
                         + "."
                         + (dataAside ? " The verdict leaves out data without a policy." : ""));
@@ -169,7 +169,7 @@ public final class PlacementText {
         return unseen.isEmpty()
                 ? ""
                 : (yes ? ", for " + Wording.names(planned) + " only" : "")
-                        + ". Not judged: "
+                        + ". Not checked: "
                         + Wording.names(unseen);
     }
 

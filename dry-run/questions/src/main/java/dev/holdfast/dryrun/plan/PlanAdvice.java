@@ -58,7 +58,7 @@ record PlanAdvice(Databases databases, ClusterView after, List<String> drained, 
                 .map(steps ->
                         ToDo.of(
                                 byRole.size() > MOST_ROLES
-                                        ? steps + ". Then ask again, for the other databases"
+                                        ? steps + ". Then check again, for the other databases"
                                         : steps));
     }
 
@@ -143,7 +143,7 @@ record PlanAdvice(Databases databases, ClusterView after, List<String> drained, 
                                     failure));
         }
         return Optional.of(
-                        "raise %s of %s, and ask again: one pod cannot survive the loss of %s"
+                        "raise %s of %s, and check again: one pod cannot survive the loss of %s"
                                 .formatted(owner.replicas(), owner.object(), failure))
                 .filter(_ -> pods.size() == 1 && policy.policy().generated());
     }

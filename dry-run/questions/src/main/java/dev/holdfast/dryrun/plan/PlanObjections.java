@@ -1,5 +1,7 @@
 package dev.holdfast.dryrun.plan;
 
+import static java.util.Comparator.comparing;
+
 import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
 import dev.holdfast.dryrun.plan.PlacementReview.Member;
 import dev.holdfast.dryrun.plan.PlacementReview.Move;
@@ -32,7 +34,7 @@ import java.util.stream.Stream;
  */
 final class PlanObjections {
     /** What is reported as not checked if the pods of some namespaces were not read. */
-    static final String ROOM = "how much room the nodes have";
+    static final String ROOM = "how much free CPU and memory the nodes have";
 
     /** What is not checked, and yet is no sign that a pod may not start. */
     private static final Set<String> HARMLESS_TO_START =

@@ -59,7 +59,7 @@ record PlannedAdmission(ClusterView before, StepLimit stepLimit) {
     String assumption() {
         return before.listed().has(ListedFact.PriorityClass.class)
                 ? "Other admission, such as Pod Security, accepts the pods."
-                : "Admission that was not read, such as quotas, accepts the pods.";
+                : "Admission rules that were not read, such as quotas, accept the pods.";
     }
 
     /**
@@ -123,7 +123,7 @@ record PlannedAdmission(ClusterView before, StepLimit stepLimit) {
         for (ClaimState claim : claims) {
             Optional<String> limited = LimitRanges.refusal(view, claim);
             if (limited.isPresent()) {
-                return Optional.of("claim " + claim.key() + ": " + limited.get());
+                return Optional.of("PVC " + claim.key() + ": " + limited.get());
             }
         }
         for (Quota quota : quotas(view, namespace)) {
@@ -142,7 +142,7 @@ record PlannedAdmission(ClusterView before, StepLimit stepLimit) {
                     long hard = quota.hard().getOrDefault(key, Long.MAX_VALUE);
                     if (more.getOrDefault(key, 0L) > 0 && used.getOrDefault(key, 0L) > hard) {
                         return Optional.of(
-                                "claim %s: ResourceQuota %s %s"
+                                "PVC %s: ResourceQuota %s %s"
                                         .formatted(
                                                 claim.key(),
                                                 quota.name(),

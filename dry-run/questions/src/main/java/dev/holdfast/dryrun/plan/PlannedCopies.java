@@ -167,7 +167,7 @@ final class PlannedCopies {
             ClaimState claim, StorageClassState storageClass, Optional<NewVolumeChecks> checks) {
         VolumeLayout layout = storageClass.layout();
         return Optional.of(
-                        "StorageClass %s has a shareManagerNodeSelector, so few nodes may be able to serve claim %s"
+                        "StorageClass %s has a shareManagerNodeSelector, so few nodes may be able to serve PVC %s"
                                 .formatted(storageClass.name(), claim.key()))
                 .filter(_ ->
                         !layout.places().serverLabels().isEmpty()
@@ -180,7 +180,7 @@ final class PlannedCopies {
     private static Optional<String> ofClone(ClaimState claim, StorageClassState storageClass) {
         String system = storageClass.layout().system();
         return Optional.of(
-                        "claim %s has a dataSource, so %s may give it the copies of its source"
+                        "PVC %s has a dataSource, so %s may give it the copies of its source"
                                 .formatted(claim.key(), system))
                 .filter(_ ->
                         claim.request().cloned()

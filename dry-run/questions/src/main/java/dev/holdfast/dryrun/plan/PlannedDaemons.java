@@ -85,7 +85,7 @@ record PlannedDaemons(PlannedAdmission admission, PlanObjections objections, Ste
                     taking.stream().filter(node -> !besideOld.fits(admitted, node)).toList(),
                     "the rolling update of DaemonSet "
                             + daemonSet.key()
-                            + " would hang beside its old pod",
+                            + " would hang while its old pod runs",
                     Optional.of(ToDo.of("give it maxSurge: 0 and maxUnavailable: 1")));
         }
         return started(after, daemonSet, admitted, taking);

@@ -126,7 +126,7 @@ final class PlannedPlacement {
                     (others.size() == 1
                                     ? "1 other pod of these nodes finds"
                                     : others.size() + " other pods of these nodes find")
-                            + " room elsewhere before the members do.");
+                            + " capacity elsewhere before the members do.");
         }
     }
 
@@ -158,7 +158,7 @@ final class PlannedPlacement {
                                     ? StartTrouble.WITHOUT_NODE_NAME
                                     : StartTrouble.CORRECT_CLASS));
             if (fault.certain()) {
-                return notStarted(pod, Optional.of("its claim gets no volume"), List.of());
+                return notStarted(pod, Optional.of("its PVC gets no volume"), List.of());
             }
         }
         Optional<String> lost = nodesAreLost ? claimWithoutCopy(pod) : Optional.empty();
@@ -332,7 +332,7 @@ final class PlannedPlacement {
             return refused;
         }
         objections.note(
-                "The answer is long, so the later members have only one of their refused nodes.");
+                "The result is long, so the later members have only one of their refused nodes.");
         Refusal one = refused.getFirst();
         return List.of(
                 new Refusal(
@@ -467,7 +467,7 @@ final class PlannedPlacement {
                         objections.notModelled(
                                 "whether StorageClass "
                                         + name
-                                        + " is thin: it has room for each new volume, but not for their sum"));
+                                        + " is thin: it has free space for each new volume, but not for their sum"));
         doubtInitializer(pod);
         PlannedVolumes volumes = new PlannedVolumes(view, objections);
         volumes.doubt(pod, plan.copies(), room);

@@ -96,7 +96,7 @@ final class PlannedResize {
                         .toList();
         if (!reported.isEmpty()) {
             objections.note(
-                    "A report still has %s in its groups, so they count as lost. Take them out of the database first, and ask again."
+                    "A report still has %s in its groups, so they count as lost. Take them out of the database first, and check again."
                             .formatted(Wording.names(reported)));
         }
         return scaled;

@@ -42,13 +42,13 @@ record PlannedVolumes(ClusterView view, PlanObjections objections) {
         for (DataVolume volume : DataVolume.allOf(view, pod)) {
             if (volume.claim() == null) {
                 objections.notModelled(
-                        "claim %s, which is neither in the manifest nor in the state"
+                        "PVC %s, which is neither in the manifest nor in the state"
                                 .formatted(volume.mount().claim()));
             } else if (volume.unbound()) {
                 doubt(pod, volume, copies, room);
             } else if (volume.volume() == null && view.policiesOf(pod).isEmpty()) {
                 objections.notModelled(
-                        "the volume of claim %s, which is not in the state"
+                        "the volume of PVC %s, which is not in the state"
                                 .formatted(volume.mount().claim()));
             }
         }
@@ -141,7 +141,7 @@ record PlannedVolumes(ClusterView view, PlanObjections objections) {
                 && !requireNonNull(volume.claim()).request().chooses()
                 && (named.isPresent() || StorageClassState.defaultsIn(view).isEmpty())) {
             objections.podCannotStart(
-                    "a claim gets no volume: there is no %s, and no free PersistentVolume fits"
+                    "a PVC gets no volume: there is no %s, and no free PersistentVolume fits"
                             .formatted(
                                     named.map("StorageClass "::concat)
                                             .orElse("default StorageClass")),
@@ -166,7 +166,7 @@ record PlannedVolumes(ClusterView view, PlanObjections objections) {
                     && view.nodes().stream()
                             .anyMatch(node -> !node.equals(used.node()) && room.fits(pod, node))) {
                 objections.podMayNotStart(
-                        "%s starts only beside %s, which uses claim %s, and kube-scheduler may choose another node"
+                        "%s starts only on the node of %s, which uses PVC %s, and kube-scheduler may choose another node"
                                 .formatted(pod.key(), used.user().name(), used.claim()),
                         ToDo.of(
                                 "%3$s; or install Holdfast and label the namespace %1$s=%2$s"
@@ -175,7 +175,7 @@ record PlannedVolumes(ClusterView view, PlanObjections objections) {
                                                 WellKnown.PREFERRED,
                                                 pod.workload().equals(used.user().workload())
                                                         ? "run one pod at a time, as with strategy: Recreate"
-                                                        : "give the pods a required podAffinity to each other, or use a ReadWriteMany claim")));
+                                                        : "give the pods a required podAffinity to each other, or use a ReadWriteMany PVC")));
             }
         }
     }
@@ -248,16 +248,16 @@ record PlannedVolumes(ClusterView view, PlanObjections objections) {
         }
         if (owner != null) {
             objections.podCannotStart(
-                    "claim %s names the volume %s, which another claim has"
+                    "PVC %s names the volume %s, which another PVC has"
                             .formatted(claim.key(), volume),
                     ToDo.of("name a free volume, or leave out volumeName"));
         } else if (view.listed()
                 .all(ListedFact.FreeVolume.class)
                 .noneMatch(free -> free.name().equals(volume) && binds(free, claim))) {
             objections.podMayNotStart(
-                    "claim %s may not get the volume %s".formatted(claim.key(), volume),
+                    "PVC %s may not get the volume %s".formatted(claim.key(), volume),
                     ToDo.of(
-                            "check that the volume is Available, and has the claim's StorageClass, size and modes"));
+                            "check that the volume is Available, and has the PVC's StorageClass, size and modes"));
         }
     }
 

@@ -106,7 +106,7 @@ final class RolloutOrders {
                 ToDo.of(
                         hasSpreadOverOldPods()
                                 ? "add matchLabelKeys: [pod-template-hash] to the topologySpreadConstraints and enforce the policy, or use strategy: Recreate"
-                                : "give each zone a node that can take a new pod beside the old ones, or use strategy: Recreate"));
+                                : "give each zone a node that can take a new pod in addition to the old ones, or use strategy: Recreate"));
     }
 
     private boolean isSafe() {

@@ -12,6 +12,11 @@ import java.util.stream.Stream;
  * Limits the time and the memory of one plan. It counts steps and not seconds, so that a busy
  * machine gives the same answer. A step is about one look at one node for one pod. What a plan
  * keeps in memory costs more. Reading the cluster once is free. For one thread.
+ *
+ * <p>A plan may take 8,000,000 steps plus 2,000 per node, plus what {@link #allowForMembers} adds.
+ * Placing a pod takes about 5 steps per node, and as many again for each PVC or spread constraint.
+ * Adding a policy from the manifest takes 1 more step per pod in its namespace. Each pod of a
+ * DaemonSet counts as a pod that the plan adds. The constants below give the other costs.
  */
 final class StepLimit {
     private static final long BASE = 8_000_000;

@@ -115,7 +115,7 @@ record StoredObjects(ClusterView before, ClusterView after, PlanObjections objec
             refuse(
                     "StatefulSet " + applied.key(),
                     "its volumeClaimTemplates cannot be changed",
-                    "leave the templates as they are, and change the claims themselves. Or delete the StatefulSet with --cascade=orphan first, which keeps its pods and claims");
+                    "leave the templates as they are, and change the PVCs themselves. Or delete the StatefulSet with --cascade=orphan first, which keeps its pods and PVCs");
         }
     }
 
@@ -171,9 +171,9 @@ record StoredObjects(ClusterView before, ClusterView after, PlanObjections objec
                         .or(() -> resizeFault(stored, applied.request().size()));
         fault.ifPresent(because ->
                 refuse(
-                        "claim " + applied.key(),
+                        "PVC " + applied.key(),
                         because,
-                        "leave the claim as it is, or give it a new name and copy the data"));
+                        "leave the PVC as it is, or give it a new name and copy the data"));
         return Optional.of(applied.madeAs(applied.name(), stored.storageClass()))
                 .filter(_ ->
                         fault.isEmpty()

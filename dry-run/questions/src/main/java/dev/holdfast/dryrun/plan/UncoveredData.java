@@ -156,9 +156,9 @@ final class UncoveredData {
                                                         : "")
                                                 + (goal.hasClaims
                                                         ? "set storageClassName to"
-                                                        : "keep the data in a claim of")
+                                                        : "keep the data in a PVC of")
                                                 + " a class whose volumes survive the loss of "
                                                 + goal.failure.replace(Wording.AFTER_FAILOVER, "")
-                                                + ". Data that exists must move to a new claim"));
+                                                + ". Data that exists must move to a new PVC"));
     }
 }

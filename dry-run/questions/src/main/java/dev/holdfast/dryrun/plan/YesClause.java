@@ -37,7 +37,7 @@ record YesClause(
     String text(List<String> lose, List<Member> members, List<GoalChange> goals) {
         String who = scope.who() + (untouched.isEmpty() ? "" : " that is affected");
         if (stop) {
-            return "the stop of %s is allowed. Its claims keep the data, and it is down until its members run again"
+            return "the stop of %s is allowed. Its PVCs keep the data, and it is down until its members run again"
                     .formatted(who);
         }
         if (scope.isOnlyPlacement()) {

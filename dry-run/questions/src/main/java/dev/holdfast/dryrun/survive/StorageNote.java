@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public record StorageNote(Kind kind, String text, Optional<String> command, List<String> policies) {
     /** What each answer assumes that rests on a failover. */
     public static final String FREE_ROOM =
-            "A node that is large enough for a failover also has free room for it.";
+            "A node that is large enough for a failover has enough free capacity.";
 
     public StorageNote {
         policies = List.copyOf(policies);

@@ -147,7 +147,7 @@ public record Survive(
         /** Returns the sentence that names the databases which this one depends on. */
         private String needed() {
             List<String> names = needs.stream().map(DatabaseNeed::policy).distinct().toList();
-            return names.isEmpty() ? "" : "The answer includes " + Wording.names(names) + ". ";
+            return names.isEmpty() ? "" : "The result includes " + Wording.names(names) + ". ";
         }
 
         /** What to do about failing goals: {@code To fix it: ...}; empty when nothing is known. */

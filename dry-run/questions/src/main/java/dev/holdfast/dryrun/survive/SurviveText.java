@@ -113,7 +113,7 @@ public final class SurviveText {
             lines.gap()
                     .add(
                             "",
-                            "Not judged, since no policy covers them and presets are off, as with --policy: "
+                            "Not checked, since no policy covers them and presets are off, as with --policy: "
                                     + String.join(", ", answer.skippedWorkloads()));
         }
         answer.reporterHint().ifPresent(note -> lines.gap().add("", note));
@@ -212,7 +212,7 @@ public final class SurviveText {
         } else if (held.haveOnlyData()) {
             lines.add(
                     "",
-                    "Bring the node back if you can. If its machine is gone for good, delete its Node, and ask again how to replace its members.");
+                    "Bring the node back if you can. If its machine is gone for good, delete its Node, and run the command again to see how to replace its members.");
         }
     }
 

@@ -11,6 +11,9 @@ import java.util.List;
  * Decides whether a pod may be evicted although no other node has room for it. It may if a node
  * autoscaler would add a node for it, or if the user accepts that it stays down until its node is
  * back.
+ *
+ * <p>A node with a pod whose downtime is accepted shares its wave only with nodes whose pods fit
+ * elsewhere.
  */
 final class LackOfRoom {
     private final Situation situation;
@@ -56,7 +59,7 @@ final class LackOfRoom {
         return keys.isEmpty()
                 ? List.of()
                 : List.of(
-                        "no other node has room for "
+                        "no other node has free capacity for "
                                 + Wording.names(keys)
                                 + " until the autoscaler adds one");
     }

@@ -66,7 +66,7 @@ record SlowBudgets(Databases databases, DisruptionBudgets budgets, WaveSearch wi
                         .flatMap(pod -> databases.operators().off(pod).stream())
                         .findFirst()
                         .map(off ->
-                                "An enforced policy guards the pods of %s. To do without that budget, %s."
+                                "An enforced policy guards the pods of %s. To do without that PDB, %s."
                                         .formatted(key, off))
                 : Optional.empty();
     }

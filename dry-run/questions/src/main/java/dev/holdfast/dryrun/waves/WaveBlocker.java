@@ -228,14 +228,16 @@ public sealed interface WaveBlocker {
 
         @Override
         public List<String> reasons() {
-            return List.of("no other node has room for " + pod);
+            return List.of("no other node has free capacity for " + pod);
         }
 
         @Override
         public List<Remedy> remedies() {
             return List.of(
                     new Remedy.InWords(
-                            "add a node that " + pod + " can run on, or make room on one"),
+                            "add a node that "
+                                    + pod
+                                    + " can run on, or free up CPU and memory on one"),
                     pause);
         }
     }

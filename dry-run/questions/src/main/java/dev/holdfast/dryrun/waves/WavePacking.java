@@ -79,7 +79,7 @@ final class WavePacking {
     List<String> warnings() {
         return preempting.stream()
                 .map(pod ->
-                        "no other node has room for "
+                        "no other node has free capacity for "
                                 + pod.key()
                                 + ", so it preempts pods of a lower priority")
                 .toList();

@@ -318,7 +318,7 @@ final class WavePlanner {
         Set<String> notes = new LinkedHashSet<>();
         if (waves.size() > 1) {
             notes.add(
-                    "Begin a wave when the members of the last one are back and current. Pods that move change the later waves, so ask again each time, as holdfast drain does.");
+                    "Begin a wave when the members of the last one are back and current. Pods that move change the later waves, so check again before each wave, as holdfast drain does.");
         }
         if (waves.size() > 1 && rules.none().hasCopies()) {
             notes.add("Also wait until the storage system has rebuilt the copies of all volumes.");

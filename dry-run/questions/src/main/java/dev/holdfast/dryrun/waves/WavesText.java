@@ -109,10 +109,12 @@ public final class WavesText {
     private static String title(WaveBlocker why, List<String> nodes) {
         String names = NodeNames.of(nodes);
         if (why.cause() == WaveBlocker.Cause.UNKNOWN) {
-            return "Whether %s may go is unknown:".formatted(names);
+            return "Whether %s may be drained is unknown:".formatted(names);
         }
         return names
-                + (why.passes() ? " cannot go now:" : " cannot go until something is changed:");
+                + (why.passes()
+                        ? " cannot be drained now:"
+                        : " cannot be drained until something is changed:");
     }
 
     /**

@@ -63,7 +63,7 @@ public record SchedulerAttempt(
                 .filter(said -> said.contains("no candidate node for preemption"))
                 .isPresent()) {
             sentences.add(
-                    "An extender has refused every preemption. Holdfast does so where a database needs the victims (%s), or where the pod may not run. The pod's event PreemptionRefused says which. Make room, or add a node."
+                    "An extender has refused every preemption. Holdfast does so where a database needs the victims (%s), or where the pod may not run. The pod's event PreemptionRefused says which. Free up CPU and memory, or add a node."
                             .formatted(ReasonCode.VICTIMS.code()));
         }
         if (concernsHoldfast && state == Schedulers.State.NOT_ASKING) {

@@ -256,7 +256,7 @@ public record Why(
     }
 
     private static Optional<String> notFound(ClusterView view, DataVolume data) {
-        String claim = "its claim %s, which was not found".formatted(data.mount().claim());
+        String claim = "its PVC %s, which was not found".formatted(data.mount().claim());
         if (data.claim() == null) {
             return Optional.of(claim);
         }
@@ -288,7 +288,7 @@ public record Why(
      */
     private static String withoutLocality(ClusterView view, PodState pod) {
         return PodLocality.mayHave(pod) && DataDistance.of(view, pod).isPresent()
-                ? " Holdfast starts it beside its data only with a policy, or with the label %s=%s on its namespace."
+                ? " Holdfast starts it locally only with a policy, or with the label %s=%s on its namespace."
                         .formatted(WellKnown.LOCALITY, WellKnown.PREFERRED)
                 : "";
     }

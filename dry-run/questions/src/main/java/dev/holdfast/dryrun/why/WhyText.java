@@ -83,7 +83,7 @@ public record WhyText(Why why) {
                         remarks.add(
                                 "It is on "
                                         + node
-                                        + " now. The answer is for the pod that replaces it."));
+                                        + " now. This result is for the pod that would replace it."));
         List<String> later = names(node -> !node.allowed() && node.allowedAfterWait());
         if (why.enforced() && !later.isEmpty()) {
             remarks.add("After maxWait it may also run on: " + NodeNames.of(later));

@@ -76,7 +76,7 @@ final class MoveAdviceTest {
         assertThat(step.command()).isEmpty();
         assertThat(step.caution())
                 .contains(
-                        "c1 takes no copy now, so the new volume would be on another node. First let storage put new copies on c1, and ask again.");
+                        "c1 takes no copy now, so the new volume would be on another node. First let storage put new copies on c1, and check again.");
     }
 
     @Test

@@ -95,7 +95,7 @@ final class BudgetHoldTest {
         assertThat(drain("b1", DisruptionBudgets.of(List.of(owned))).warnings())
                 .singleElement()
                 .asString()
-                .contains("an operator keeps this budget")
+                .contains("an operator keeps this PDB")
                 .doesNotContain("kubectl");
     }
 

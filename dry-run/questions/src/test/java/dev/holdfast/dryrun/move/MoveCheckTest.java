@@ -379,7 +379,7 @@ final class MoveCheckTest {
         assertThat(cautions()).isEmpty();
 
         claimMade("db-2", 120);
-        assertThat(cautions()).contains("filled the new volumes of db-2");
+        assertThat(cautions()).contains("resynced the new volumes of db-2");
 
         report(NOW, "members: [db-0, db-1, db-2], quorum: 2", "current: true", "current: true");
         assertThat(cautions()).isEmpty();

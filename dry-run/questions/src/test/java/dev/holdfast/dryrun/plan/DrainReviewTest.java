@@ -119,6 +119,6 @@ final class DrainReviewTest extends Planned {
         cluster.db("db-0@a1", "db-1@b1", "db-2@c1");
 
         assertThat(ofAll(List.of("a1"), List.of()).notes())
-                .anyMatch(note -> note.contains("the data of db/db-0 goes with its pod"));
+                .anyMatch(note -> note.contains("the data of db/db-0 is deleted with its pod"));
     }
 }

@@ -108,7 +108,7 @@ final class OpenApiTest {
         Map<String, Object> answered =
                 map(
                         "description",
-                        "The answer, also a no. It is text unless Accept names JSON or YAML. commands.md explains the fields.",
+                        "The result, also if it is a no. It is text unless Accept names JSON or YAML. commands.md explains the fields.",
                         "headers",
                         map(
                                 "Holdfast-Exit-Code",
@@ -199,7 +199,7 @@ final class OpenApiTest {
                                         "responses",
                                         map(
                                                 "200",
-                                                json("The answer.", "PlacementReviewAnswer"),
+                                                json("The result.", "PlacementReviewAnswer"),
                                                 "default",
                                                 json("What is wrong.", "Status")))),
                         "/drain-check",

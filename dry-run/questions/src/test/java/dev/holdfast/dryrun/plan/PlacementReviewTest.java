@@ -162,7 +162,7 @@ final class PlacementReviewTest extends Planned {
     @Test
     void noReplicasAreNotTakenForNoPolicy() {
         assertThat(answer(NOTHING, set(0, ONE_CPU)).summary())
-                .isEqualTo("Unknown: db/db has no member to judge with 0 replicas.");
+                .isEqualTo("Unknown: db/db has no member to check with 0 replicas.");
     }
 
     @Test

@@ -59,7 +59,7 @@ final class SurviveTest {
                           any 1 node      yes            no further member may fail
 
                           To fix it: move db-0 from a1 to c1 (zone c)
-                            db-0 starts empty, and the other members must fill it. That cannot be
+                            db-0 starts empty, and must resync from the other members. That cannot be
                               undone.
                             holdfast move db/db-0
                         """);

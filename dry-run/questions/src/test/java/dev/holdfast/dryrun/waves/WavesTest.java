@@ -279,7 +279,7 @@ final class WavesTest {
         assertThat(sets(answer)).containsExactly("a1 a2 a3", "b1 b3", "c1 c2 c3");
         assertThat(answer.verdict()).isEqualTo(Result.FAIL);
         assertThat(answer.lines().text())
-                .contains("Only 8 of 9 nodes", "b2 cannot go until", "db/web never allows");
+                .contains("Only 8 of 9 nodes", "b2 cannot be drained until", "db/web never allows");
     }
 
     @Test
@@ -326,8 +326,8 @@ final class WavesTest {
         assertThat(waves(cluster).blocked())
                 .flatExtracting(one -> one.blocker().reasons())
                 .containsExactly(
-                        "no other node has room for db/web-x",
-                        "no other node has room for db/web-y");
+                        "no other node has free capacity for db/web-x",
+                        "no other node has free capacity for db/web-y");
     }
 
     @Test
@@ -381,7 +381,7 @@ final class WavesTest {
         assertThat(rack.answer().losses())
                 .singleElement()
                 .asString()
-                .contains("goes with their nodes");
+                .contains("is deleted with their nodes");
     }
 
     @Test
@@ -657,9 +657,9 @@ final class WavesTest {
     @Test
     void theNodeWithTheLastCopyWaitsOnlyIfAnotherCopyIsWanted() throws Unanswerable {
         assertThat(waves(withCopies(VolumeState.Copy.State.Stale, 2)).lines().text())
-                .contains("a1 cannot go now");
+                .contains("a1 cannot be drained now");
         assertThat(waves(withCopies(VolumeState.Copy.State.Stale, 1)).lines().text())
-                .contains("a1 cannot go until");
+                .contains("a1 cannot be drained until");
     }
 
     @Test

@@ -183,6 +183,6 @@ final class MovedCopiesTest {
     void aCopyIsAdvisedBeforeAMemberIsEmptied() {
         assertThat(adviceWithCopiesOn("b1", "c3"))
                 .matches(
-                        "have the storage system keep a copy of claim \\S*db-2\\S* on a1 .zone a., move db-2 from c1 to a1 .zone a.");
+                        "have the storage system keep a copy of PVC \\S*db-2\\S* on a1 .zone a., move db-2 from c1 to a1 .zone a.");
     }
 }

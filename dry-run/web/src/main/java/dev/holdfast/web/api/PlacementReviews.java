@@ -396,7 +396,7 @@ public final class PlacementReviews {
     private Situation inline(Map<String, Object> state, List<Problem> problems) {
         Situation situation = reader.state(state, problems);
         if (situation.view().nodeCount() == 0) {
-            problems.add(new Problem("spec.state", "has no nodes, so nothing can be judged"));
+            problems.add(new Problem("spec.state", "has no nodes, so nothing can be checked"));
         }
         return situation;
     }

@@ -82,7 +82,7 @@ record Layout(boolean signsIn) {
                         <script src="/page.js" defer></script>
                         {}</head>
                         <body>
-                        <a class="skip" href="#main">Skip to the answer</a>
+                        <a class="skip" href="#main">Skip to the result</a>
                         <header class="bar">
                         <a class="brand" href="/"><img src="/icon.svg" alt="" width="22" height="22">Holdfast</a>
                         <nav aria-label="Pages">{}{}{}</nav>

@@ -51,7 +51,7 @@ final class LocalityView {
     static Html table(Locality answer) {
         return Html.all(
                 Html.of(
-                        "<h2>Pods beside their volumes</h2>\n<p>{}</p>\n",
+                        "<h2>Local and remote pods</h2>\n<p>{}</p>\n",
                         LocalityText.summary(answer)),
                 Html.of(
                         "<div class=\"locality\">\n{}</div>\n",

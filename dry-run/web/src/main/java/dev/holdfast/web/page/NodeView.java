@@ -58,8 +58,7 @@ final class NodeView {
                                                                 .distinct()
                                                                 .toList())))),
                 new Html("<h2>Copies of volumes</h2>\n"),
-                Html.table(
-                        "Copies", List.of("Claim or volume", "Copy", "Used by"), copies.stream()));
+                Html.table("Copies", List.of("PVC or volume", "Copy", "Used by"), copies.stream()));
     }
 
     private static Html link(String pod) {

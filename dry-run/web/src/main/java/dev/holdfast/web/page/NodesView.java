@@ -40,7 +40,7 @@ record NodesView(Overview overview, Map<String, DrainCheck> drains, Html waves, 
             return known;
         }
         if (!everyPod && safe == 0) {
-            return "This page sees only some namespaces. To check a drain, run holdfast drain-check.";
+            return "This web UI sees only some namespaces. To check a drain, run holdfast drain-check.";
         }
         String doubt =
                 "It is unknown whether %d of %d nodes are safe to drain.".formatted(unknown, all);

@@ -51,12 +51,11 @@ record OverviewHeadline(
         long away = places.stream().filter(Locality.Place::isAway).count();
         if (away > 0) {
             found.add(
-                    "%d of %s with replicated volumes %s not run beside %s data."
+                    "%d of %s with replicated volumes %s not run locally."
                             .formatted(
                                     away,
                                     Wording.count(places.size(), "pod"),
-                                    away == 1 ? "does" : "do",
-                                    away == 1 ? "its" : "their"));
+                                    away == 1 ? "does" : "do"));
         }
         List<Database> unknown = with(widest, Result.UNKNOWN);
         if (!unknown.isEmpty()) {
@@ -72,7 +71,7 @@ record OverviewHeadline(
                             ? "Nothing needs attention: no pod is remote, and there is no database."
                             : "There is no database to check.");
         } else if (survives) {
-            String judged = partly ? "judged " : "";
+            String judged = partly ? "checked " : "";
             found.add(
                     (all.size() == 1
                                     ? "The %s%s survives".formatted(judged, noun(all.getFirst()))
@@ -91,7 +90,7 @@ record OverviewHeadline(
         if (away == 0
                 && !places.isEmpty()
                 && places.stream().allMatch(Locality.Place.beside::equals)) {
-            found.add("Every running pod with a replicated volume is beside its data.");
+            found.add("Every running pod with a replicated volume is local.");
         }
         return found;
     }

@@ -40,7 +40,7 @@ record OverviewView(
     /** The script shows it; without one it would do nothing. */
     private static final Html FILTER =
             new Html(
-                    "<p class=\"filter\" hidden><label>Filter <input id=\"filter\" type=\"search\" placeholder=\"name, namespace or answer\"></label> <span id=\"matches\" role=\"status\"></span></p>\n");
+                    "<p class=\"filter\" hidden><label>Filter <input id=\"filter\" type=\"search\" placeholder=\"name, namespace or result\"></label> <span id=\"matches\" role=\"status\"></span></p>\n");
 
     private List<Database> databases() {
         return overview.databases().stream().filter(one -> isShown(one.policy())).toList();
@@ -255,7 +255,7 @@ record OverviewView(
                                                         < 0)
                                 .map(Database::policy)
                                 .toList()),
-                note("Not judged", "They have no policy, and presets are off", unjudged()),
+                note("Not checked", "They have no policy, and presets are off", unjudged()),
                 DatabaseView.notes(
                         overview.zones().isEmpty()
                                 ? List.of(

@@ -323,13 +323,13 @@ public final class Pages {
     private Reply notNow(String why) {
         return layout.failure(
                 FailureStatus.UNAVAILABLE,
-                "No answer now",
-                Html.of("<h1>There is no answer now.</h1>\n<p class=\"lead\">{}.</p>\n", why));
+                "No result now",
+                Html.of("<h1>There is no result now.</h1>\n<p class=\"lead\">{}.</p>\n", why));
     }
 
     private Reply signIn(SignIn signIn, RoutedRequest request) {
         if (!PageAccess.isFromOurPage(request)) {
-            return FailureStatus.FORBIDDEN.reply("sign in on the page itself");
+            return FailureStatus.FORBIDDEN.reply("sign in through the web UI's own form");
         }
         Optional<Map<String, String>> form = request.form();
         if (form.isEmpty()) {

@@ -234,8 +234,8 @@ final class PlacementMap {
                                 + switch (each.getKey()) {
                                     case risk -> " with data at risk";
                                     case pending -> " not running";
-                                    case remote -> " away from the data";
-                                    case beside -> " beside the data";
+                                    case remote -> " running remotely";
+                                    case beside -> " running locally";
                                     case changed, plain -> "";
                                 })
                 .toList();

@@ -59,7 +59,7 @@ record PlanView(Status status, boolean afterLoss) {
                 status.verdict() == Verdict.UNKNOWN && status.probable().isEmpty()
                         ? DatabaseView.notes(
                                 List.of(
-                                        "The tables show only what could be checked. They do not make the answer a yes."))
+                                        "The tables show only what could be checked. They do not make the result a yes."))
                         : Html.NONE,
                 members(),
                 goals(),
@@ -67,7 +67,7 @@ record PlanView(Status status, boolean afterLoss) {
                 status.assumed().isEmpty()
                         ? Html.NONE
                         : Html.of(
-                                "<details><summary>What the answer assumes</summary>\n{}</details>\n",
+                                "<details><summary>What the result assumes</summary>\n{}</details>\n",
                                 DatabaseView.notes(status.assumed())));
     }
 
@@ -101,7 +101,7 @@ record PlanView(Status status, boolean afterLoss) {
                         && status.goals().stream()
                                 .allMatch(goal -> holds(goal.before()) && holds(goal.after()))
                 ? Html.of(
-                        "<details><summary>All {} goals hold now and afterwards</summary>\n{}</details>\n",
+                        "<details><summary>All {} failures are tolerated now and afterwards</summary>\n{}</details>\n",
                         status.goals().size(),
                         table)
                 : table;

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  */
 record TryPage(Layout layout, DryRunEndpoint dryRun) {
     private static final Html TO_FORM =
-            Html.of("<p><a href=\"#manifest\">Change the question</a></p>\n");
+            Html.of("<p><a href=\"#manifest\">Change the input</a></p>\n");
 
     /**
      * What the user has entered.

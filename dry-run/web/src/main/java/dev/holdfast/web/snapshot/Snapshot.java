@@ -24,7 +24,7 @@ import java.util.TreeSet;
 public record Snapshot(Questions questions, String about, NamespaceScope coverage) {
     private static final String UNWATCHED =
             "This installation watches only protected namespaces and those with a policy. It does"
-                    + " not see other databases, such as etcd in kube-system, or the room that other pods"
+                    + " not see other databases, such as etcd in kube-system, or the capacity that other pods"
                     + " take. The commands holdfast drain-check and holdfast waves read all namespaces";
 
     private static final DateTimeFormatter TIME =

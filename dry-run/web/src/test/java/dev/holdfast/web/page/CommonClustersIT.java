@@ -70,12 +70,11 @@ final class CommonClustersIT {
             throws Exception {
         try (ServedPage page = open(LonghornCluster.home(8).writeTo(folder), "home")) {
             assertThat(texts("h1"))
-                    .containsExactly(
-                            "8 of 20 pods with replicated volumes do not run beside their data.");
+                    .containsExactly("8 of 20 pods with replicated volumes do not run locally.");
             assertThat(texts(".wide [data-pod]")).hasSize(8).isEqualTo(texts(".wide .pod-remote"));
             assertThat(texts(".wide .folded text"))
                     .hasSize(3)
-                    .containsOnly("+ 4 pods beside the data");
+                    .containsOnly("+ 4 pods running locally");
             assertThat(texts(".grid tbody tr"))
                     .singleElement()
                     .asString()
@@ -184,7 +183,7 @@ final class CommonClustersIT {
                     .isEqualTo("team-77/etcd-kv");
             assertThat(texts(".wide .pod-risk")).hasSize(3);
             assertThat(texts(".wide .column > .remark"))
-                    .anyMatch(text -> text.endsWith("pods away from the data"));
+                    .anyMatch(text -> text.endsWith("pods running remotely"));
             assertThat(browser.eval("document.documentElement.scrollHeight").asInt())
                     .isLessThan(3500);
         }
@@ -293,7 +292,8 @@ final class CommonClustersIT {
             assertThat(texts("h2")).contains("If you drain node home-1");
             assertThat(texts("#verdict").getFirst()).doesNotStartWith("Unknown");
             assertThat(texts("thead th")).contains("Node").doesNotContain("Domain");
-            assertThat(texts("summary")).contains("All 16 goals hold now and afterwards");
+            assertThat(texts("summary"))
+                    .contains("All 16 failures are tolerated now and afterwards");
             assertThat(texts(".wide .node.gone .name")).containsExactly("node home-1");
             assertThat(texts(".wide .pod-changed .mark")).hasSize(6).containsOnly("moved");
         }

@@ -54,7 +54,7 @@ final class HeadlinesTest {
         assertThat(headline(List.of(), one, two))
                 .isEqualTo("All 2 databases survive the loss of any one zone.");
         assertThat(headline(List.of("db/other"), one, two))
-                .isEqualTo("All 2 judged databases survive the loss of any one zone.");
+                .isEqualTo("All 2 checked databases survive the loss of any one zone.");
         assertThat(headline(List.of(), one, database("two", UNKNOWN)))
                 .isEqualTo("It is unknown whether 1 of 2 databases survives the loss of a zone.");
     }

@@ -230,7 +230,7 @@ final class MapIT {
         assertThat(each("#verdict", "it.textContent").getFirst()).contains("cassandra");
         assertThat(each(".part", "it.textContent").getFirst())
                 .startsWith("Yes")
-                .doesNotContain("Not judged");
+                .doesNotContain("Not checked");
         assertThat(nodesOf("[data-pod='db/pay-1']")).hasSize(1);
     }
 

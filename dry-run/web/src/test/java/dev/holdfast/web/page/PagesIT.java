@@ -55,7 +55,7 @@ final class PagesIT {
         try (ServedPage partial = new ServedPage(new LocalAccess(), folder)) {
             assertThat(partial.ask("/nodes", "").body())
                     .contains(
-                            "<h1>This page sees only some namespaces.",
+                            "<h1>This web UI sees only some namespaces.",
                             "pods of other namespaces may be missing")
                     .doesNotContain("</i>yes<");
         }
@@ -68,9 +68,11 @@ final class PagesIT {
     void podsBesideTheirVolumesAreCountedOnlyForTheNamespaceThatIsAskedFor()
             throws IOException, InterruptedException {
         assertThat(page.ask("/", "").body())
-                .contains("Beside a current copy: 2 of 3 running pods.", "db/pay-1", "wiki/wiki-0");
-        assertThat(page.ask("/database?name=db/postgres", "").body())
-                .contains("node a1, beside a copy");
+                .contains(
+                        "On a node with a current copy: 2 of 3 running pods.",
+                        "db/pay-1",
+                        "wiki/wiki-0");
+        assertThat(page.ask("/database?name=db/postgres", "").body()).contains("node a1, local");
         assertThat(page.ask("/?namespace=cassandra", "").body())
                 .doesNotContain("db/pay-1", "wiki/wiki-0");
     }
@@ -81,7 +83,7 @@ final class PagesIT {
         assertThat(page.withWaves("/nodes"))
                 .containsSubsequence(
                         "may be drained, in 1 wave.",
-                        "a1, b1 cannot go now:",
+                        "a1, b1 cannot be drained now:",
                         "Wave 1:",
                         "Each node on its own");
         assertThat(page.withWaves("/nodes?replace=true")).contains("may be replaced, in");

@@ -131,7 +131,7 @@ public final class ControlPlane {
     private record AcceptPause(String node) implements Remedy {
         @Override
         public String action() {
-            return "add a third control-plane node, or accept that pause";
+            return "add a third control-plane node, or accept that downtime";
         }
 
         @Override

@@ -145,7 +145,7 @@ public record DeletedData(GroupState state) {
         String names = Wording.names(deleted.stream().map(PodState::key).sorted().toList());
         String with = members.isPresent() ? "node" : "pod";
         String cause =
-                "the data of %s goes with %s"
+                "the data of %s is deleted with %s"
                                 .formatted(
                                         names,
                                         deleted.size() == 1 ? "its " + with : "their " + with + "s")

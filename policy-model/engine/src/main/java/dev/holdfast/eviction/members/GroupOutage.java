@@ -178,7 +178,7 @@ final class GroupOutage {
 
     /** Warns that the group is down until these members are back, which a person has accepted. */
     void warnOfAcceptedPause(Set<String> gone, List<String> others) {
-        findings.warn(outage(gone, " again; that pause is accepted", others));
+        findings.warn(outage(gone, " again; that downtime is accepted", others));
     }
 
     /** Returns "Reads and Writes", for example. */

@@ -103,7 +103,12 @@ record MemberTimes(long start, long firstData, long volumeCreated, boolean wiped
                 pod.ready() ? STILL_UP : wentDown(pod, hosts));
     }
 
-    /** A fenced node's pod is new, while the Node still shows when it died. */
+    /**
+     * Returns the earliest time at which the pod, or the Node of its disk, shows that the member
+     * was down. A fenced node's pod is new, while the Node still shows when it died. If the other
+     * members have no quorum, {@link ProvingMembers} counts the member as down since its start
+     * instead.
+     */
     private static long wentDown(PodState pod, List<NodeState> hosts) {
         long ofPod =
                 pod.unreadySince() == 0 && pod.past() == PodState.Past.NEVER_READY

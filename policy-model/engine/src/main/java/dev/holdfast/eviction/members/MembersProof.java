@@ -38,7 +38,7 @@ public sealed interface MembersProof {
         Optional<Remedy> remedy() {
             return Optional.<Remedy>of(
                             new Remedy.InWords(
-                                    "wait until the database has filled %s again, on nodes and claims that stay"
+                                    "wait until the database has resynced %s, on nodes and PVCs that stay"
                                             .formatted(Wording.names(leaving.keySet()))))
                     .filter(_ -> !leaving.isEmpty());
         }

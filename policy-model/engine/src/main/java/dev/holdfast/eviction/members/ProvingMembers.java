@@ -54,7 +54,7 @@ public final class ProvingMembers {
     private enum Doubt {
         NEVER_FILLED("are younger, and the database copies no older data to a new member"),
         NEW("are less than a day old"),
-        NOBODY_TO_FILL("may not have been filled before it went down");
+        NOBODY_TO_FILL("may not have resynced before it went down");
 
         private final String text;
 
@@ -419,7 +419,7 @@ public final class ProvingMembers {
         for (DataVolume data : dataOf(pod)) {
             // An ephemeral claim lives as long as its pod, as an emptyDir does.
             if (data.goesWith(pod) && !data.isEphemeral(pod)) {
-                return Optional.of("its claim is being deleted");
+                return Optional.of("its PVC is being deleted");
             }
             @Nullable VolumeState volume = data.volume();
             if (volume != null

@@ -53,7 +53,7 @@ final class DatabaseStop {
         if (request.resource().filter(OperatorKind.Resource::deleted).isPresent()) {
             // Finalizers scale down first, and the deletion would hang on a refusal.
             stop.findings.warn(
-                    "%s is being deleted, so its members may go".formatted(stop.owner()));
+                    "%s is being deleted, so its members may be removed".formatted(stop.owner()));
         } else if (after.replicas() == 0
                 || request.resource().filter(OperatorKind.Resource::stopped).isPresent()) {
             stop.judge(
@@ -86,7 +86,7 @@ final class DatabaseStop {
                 refuse(
                         why,
                         new PolicyRemedy.Edit(
-                                "keep the data on claims of the StatefulSet, and name those in volume.claims")));
+                                "keep the data on PVCs of the StatefulSet, and name those in volume.claims")));
         leaving.stream()
                 .flatMap(pod -> whyLostFromMemory(pod).stream())
                 .findFirst()
@@ -104,7 +104,7 @@ final class DatabaseStop {
                                         declareOperator()));
             }
             findings.warn(
-                    "StatefulSet %s stops: its claims keep the data, and %s may be down until its members run again"
+                    "StatefulSet %s stops: its PVCs keep the data, and %s may be down until its members run again"
                             .formatted(after.name(), policy.policy().key()));
         }
     }
@@ -116,14 +116,14 @@ final class DatabaseStop {
         }
         List<DataVolume> volumes = DataVolume.of(view, role, pod);
         if (volumes.isEmpty()) {
-            return pod.node().map(_ -> pod.name() + " has no claim for its data");
+            return pod.node().map(_ -> pod.name() + " has no PVC for its data");
         }
         for (DataVolume data : volumes) {
             if (data.goesWith(pod)) {
-                return Optional.of("claim " + data.mount().claim() + " goes with its pod");
+                return Optional.of("PVC " + data.mount().claim() + " is deleted with its pod");
             }
             if (data.claim() == null) {
-                return Optional.of("claim " + data.mount().claim() + " is not known");
+                return Optional.of("PVC " + data.mount().claim() + " is not known");
             }
         }
         return Optional.empty();
@@ -148,16 +148,16 @@ final class DatabaseStop {
     private void requireKeptClaims(boolean byOperator) {
         if (after.deletesClaims()) {
             refuse(
-                    "Kubernetes would delete the claims",
+                    "Kubernetes would delete the PVCs",
                     after.ownerKind().isPresent()
                             ? new Remedy.InWords(
-                                    "have the operator of " + owner() + " retain the claims")
+                                    "have the operator of " + owner() + " retain the PVCs")
                             : new Remedy.RetainClaims(after.namespace(), after.name()));
         }
         Optional<OperatorKind> known = OperatorKind.of(after);
         if (known.isEmpty()) {
             if (after.ownerKind().isPresent() && !byOperator) {
-                refuse("the operator of " + owner() + " may delete the claims", declareOperator());
+                refuse("the operator of " + owner() + " may delete the PVCs", declareOperator());
             }
             return;
         }
@@ -167,13 +167,13 @@ final class DatabaseStop {
             }
             case DELETED ->
                     refuse(
-                            "the operator of " + owner() + " would delete the claims",
+                            "the operator of " + owner() + " would delete the PVCs",
                             "see the manual of the database's operator for how to stop the database");
             case UNKNOWN ->
                     findings.unknown(
                             "whether this is a stop is unknown: "
                                     + owner()
-                                    + " was not read, and its operator may delete the claims",
+                                    + " was not read, and its operator may delete the PVCs",
                             List.of(
                                     new Remedy.InWords(
                                             "let Holdfast get " + known.get().plural())));

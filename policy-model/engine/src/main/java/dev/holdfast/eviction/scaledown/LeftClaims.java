@@ -78,7 +78,7 @@ public final class LeftClaims {
             counted.retainAll(names);
             if (policy.policy().generatedState().isEmpty() && !counted.isEmpty()) {
                 warnings.add(
-                        "%s will count %s as down for as long as the claims stay. Delete them once the database has moved the data; that cannot be undone"
+                        "%s will count %s as down for as long as the PVCs stay. Delete them once the database has moved the data; that cannot be undone"
                                 .formatted(policy.policy().key(), Wording.names(counted)));
             }
         }

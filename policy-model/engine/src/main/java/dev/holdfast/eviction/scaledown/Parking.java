@@ -51,7 +51,7 @@ public final class Parking {
                                 ReasonCode.PARKING,
                                 statefulSet
                                         + " starts its pods in order: without this member all"
-                                        + " after it would stay away, too",
+                                        + " after it would stay down, too",
                                 "recreate the StatefulSet with podManagementPolicy: Parallel"));
             }
             if (Role.Members.of(ordinals).isEmpty()) {

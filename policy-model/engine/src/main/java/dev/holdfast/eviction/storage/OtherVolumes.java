@@ -123,7 +123,7 @@ final class OtherVolumes {
         List<PodState> pods = view.usersOf(volume.name());
         return !pods.isEmpty() && pods.stream().allMatch(pod -> isDataOf(pod, claim))
                 ? Optional.empty()
-                : Optional.of(new UsedVolume(volume, "the volume of claim " + key, pods));
+                : Optional.of(new UsedVolume(volume, "the volume of PVC " + key, pods));
     }
 
     /** Returns whether a policy counts a claim as the data of a pod. */
@@ -181,7 +181,7 @@ final class OtherVolumes {
         List<String> clients = view.usersOf(volume).stream().map(PodState::key).toList();
         if (!clients.isEmpty()) {
             findings.lose(
-                    "the file server of claim %s runs on %s, so the reads and writes of %s hang until it runs on another node"
+                    "the file server of PVC %s runs on %s, so the reads and writes of %s hang until it runs on another node"
                             .formatted(view.claimOf(volume), node, Wording.names(clients)));
         }
     }

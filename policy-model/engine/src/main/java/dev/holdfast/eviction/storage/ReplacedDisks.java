@@ -269,7 +269,7 @@ final class ReplacedDisks {
     private void warn(String node, VolumeState volume, EvictionFindings findings) {
         if (volume.copies() instanceof Copies.Listed listed) {
             findings.lose(
-                    "copies of volumes are lost, and the storage system must rebuild them before other nodes go");
+                    "copies of volumes are lost, and the storage system must rebuild them before other nodes are drained");
             if (listed.hasUnknownCopyOn(node)
                     && listed.copies().stream()
                             .noneMatch(one -> one.node().equals(node) && one.past().wiped() > 0)) {
@@ -311,7 +311,7 @@ final class ReplacedDisks {
         if (remedies.isEmpty() || copy.claim().isEmpty()) {
             remedies.add(copyOrDelete(copy));
         }
-        String lacking = volume.hasPersistentVolume() ? "known claim" : "PersistentVolume";
+        String lacking = volume.hasPersistentVolume() ? "known PVC" : "PersistentVolume";
         return EvictionAnswer.unknown(
                 "the data of %s%s would be lost with %s, and nothing says that it exists elsewhere"
                         .formatted(
@@ -324,7 +324,7 @@ final class ReplacedDisks {
     /** Returns the advice for data that exists nowhere else. */
     private Remedy copyOrDelete(ReplacedCopy copy) {
         if (copy.claim().isPresent()) {
-            return new Remedy.InWords("copy the data, or delete the claim if nobody needs it");
+            return new Remedy.InWords("copy the data, or delete the PVC if nobody needs it");
         }
         String what =
                 copy.volume().hasPersistentVolume()

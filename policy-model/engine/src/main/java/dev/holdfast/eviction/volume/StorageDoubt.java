@@ -79,7 +79,7 @@ public final class StorageDoubt {
                                 .formatted(WellKnown.DRAIN_LEASE_NAMESPACE, WellKnown.DRAIN_LEASE),
                         List.of(
                                 new Remedy.InWords(
-                                        "allow the verb get on that Lease (leases.coordination.k8s.io), and ask again")))
+                                        "allow the verb get on that Lease (leases.coordination.k8s.io), and check again")))
                 : EvictionAnswer.ALLOWED;
     }
 }

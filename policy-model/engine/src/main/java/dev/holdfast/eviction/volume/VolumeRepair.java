@@ -67,7 +67,7 @@ public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) 
     /** Returns what messages call a volume: {@code claim db/data}, or else {@code volume pv-1}. */
     public static String subject(ClusterView view, String volume) {
         @Nullable String claim = view.claimOf(volume);
-        return claim == null ? "volume " + volume : "claim " + claim;
+        return claim == null ? "volume " + volume : "PVC " + claim;
     }
 
     /**

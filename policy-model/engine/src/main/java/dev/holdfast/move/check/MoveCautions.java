@@ -40,7 +40,7 @@ public record MoveCautions(ClusterView view, PodState pod, Instant now) {
                     "The database does not copy the older data to its new volumes, so only other members will have that.");
         } else if (!doubtful.isEmpty()) {
             cautions.add(
-                    "Check first that the database has filled the new volumes of %s: Ready need not mean that."
+                    "Check first that the database has resynced the new volumes of %s: Ready need not mean that."
                             .formatted(Wording.names(doubtful)));
         }
         if (roles.stream().anyMatch(role -> role.role().replication().external() > 0)) {

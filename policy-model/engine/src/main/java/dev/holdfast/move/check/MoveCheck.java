@@ -399,7 +399,7 @@ public final class MoveCheck {
     private List<String> cautions(PodState pod) {
         return pod.needs().requests().isEmpty() || everyPod
                 ? List.of()
-                : List.of("Check first that it has room there: not all namespaces were read.");
+                : List.of("Check first that it fits there: not all namespaces were read.");
     }
 
     private Moves moves(ClusterView state, PolicyMembers policy) {

@@ -57,7 +57,7 @@ record NewClaims(List<ClaimState> old, ClusterView view, PodState pod) {
             return Optional.of(
                     Refused.of(
                             Cause.OWNER,
-                            "no claim of %s comes from a volumeClaimTemplate, so nothing would recreate it"
+                            "no PVC of %s comes from a volumeClaimTemplate, so nothing would recreate it"
                                     .formatted(pod.name())));
         }
         for (ClaimState claim : old) {
@@ -67,7 +67,7 @@ record NewClaims(List<ClaimState> old, ClusterView view, PodState pod) {
                 return Optional.of(
                         Refused.of(
                                 Cause.OWNER,
-                                "claim %s is also used by %s"
+                                "PVC %s is also used by %s"
                                         .formatted(
                                                 claim.name(),
                                                 Wording.names(others.stream().sorted().toList()))));

@@ -70,7 +70,7 @@ final class NextPod {
         return Optional.of(
                 Refused.of(
                         Cause.NO_ROOM,
-                        "no better node has room for " + pod.name(),
+                        "no better node has free capacity for " + pod.name(),
                         places.toDo(Set.copyOf(pod.node().stream().toList())).stream()
                                 .toArray(ToDo[]::new)));
     }

@@ -45,7 +45,7 @@ final class OwnerChecks {
         }
         return Refused.of(
                 Cause.OWNER,
-                "%s belongs to %s, and only a member of a StatefulSet can be parked or get new claims"
+                "%s belongs to %s, and only a member of a StatefulSet can be parked or get new PVCs"
                         .formatted(
                                 pod.name(),
                                 pod.owner()

@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>One of the first pods prefers the zone with the fewest others of them. A later pod that is
  * placed before them prefers the zone with the most, and so leaves the other zones to them.
+ *
+ * <p>With {@code podManagementPolicy: Parallel}, each of the first pods prefers a different zone
+ * from the start.
  */
 final class FirstOrdinals implements Criterion<FirstOrdinals.Apart> {
     /**

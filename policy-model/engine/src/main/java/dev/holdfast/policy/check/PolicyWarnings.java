@@ -145,7 +145,7 @@ final class PolicyWarnings {
             found.add(
                     PolicyCode.NO_ZONE_GOAL,
                     path + ".survive",
-                    "there are %s zones, but no goal says that the loss of one is survived; add {lose: {zone: 1}}"
+                    "there are %s zones, but no goal requires the database to survive the loss of a zone; add {lose: {zone: 1}}"
                             .formatted(zones));
         }
     }

@@ -137,8 +137,7 @@ class PolicyValidatorTest {
     void threeZonesAndNoGoalThatNamesZoneIsWarned() {
         assertThat(findings(role("replication: {factor: 3}"), THREE_ZONES))
                 .containsExactly(
-                        "HF7003 spec.roles[0].survive: there are 3 zones, but no goal says that the"
-                                + " loss of one is survived; add {lose: {zone: 1}}");
+                        "HF7003 spec.roles[0].survive: there are 3 zones, but no goal requires the database to survive the loss of a zone; add {lose: {zone: 1}}");
         assertThat(findings(role("replication: {factor: 3}"), TWO_ZONES)).isEmpty();
     }
 

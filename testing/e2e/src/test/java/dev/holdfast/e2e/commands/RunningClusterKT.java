@@ -158,7 +158,7 @@ final class RunningClusterKT {
         String allPlanned = scripts.get(2);
 
         expect(0, job, row(page, "A Helm chart"), "Planned: Deployment");
-        expect(0, job, row(page, "A Kustomize folder"), "Not judged: HelmRelease");
+        expect(0, job, row(page, "A Kustomize folder"), "Not checked: HelmRelease");
         expect(
                 0,
                 job,
@@ -556,7 +556,7 @@ final class RunningClusterKT {
         assertThat(drain.out()).contains("is unknown", "you may not list statefulsets.apps");
         for (String question : List.of("why store-0", "advise", "init")) {
             assertThat(ask(little, (question + " -n " + namespace).split(" ")).err())
-                    .contains("you may not list", "so the answer could be wrong");
+                    .contains("you may not list", "so the result could be wrong");
         }
     }
 

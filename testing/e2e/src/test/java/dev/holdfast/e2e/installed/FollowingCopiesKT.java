@@ -120,7 +120,7 @@ final class FollowingCopiesKT {
 
         assertThat(drain.exitCode()).as(drain.out() + drain.err()).isNotZero();
         assertThat(drain.out() + drain.err())
-                .contains("the copy of claim " + namespace + "/data-db-0 follows its pod");
+                .contains("the copy of PVC " + namespace + "/data-db-0 follows its pod");
         assertThat(cluster.in(LonghornObjects.NAMESPACE).pod(LonghornObjects.MANAGER + node))
                 .matches(Namespaced::serves);
     }

@@ -94,9 +94,7 @@ final class LocalityKT {
         }
         double calls = holdfast.calls("locality");
         start(ballast);
-        assertThat(holdfast.calls("locality"))
-                .as("calls for a pod without claims")
-                .isEqualTo(calls);
+        assertThat(holdfast.calls("locality")).as("calls for a pod without PVCs").isEqualTo(calls);
 
         assertThat(start(withVolumes("wiki", 1)).getSpec().getNodeName())
                 .isEqualTo(nodes.getFirst());

@@ -153,11 +153,11 @@ final class OwnersKT {
                                         "'replicas': 0, 'persistentVolumeClaimRetentionPolicy': {'whenScaled': 'Delete'}")
                                 .errors())
                 .contains(
-                        "HF4005: this does not count as stopping the database: Kubernetes would delete the claims");
+                        "HF4005: this does not count as stopping the database: Kubernetes would delete the PVCs");
 
         CommandResult stop = cluster.in(namespace).kubectl("scale", "sts/db", "--replicas=0");
         assertThat(stop.exitCode()).as(stop.errors()).isZero();
-        assertThat(stop.errors()).contains("StatefulSet db stops: its claims keep the data");
+        assertThat(stop.errors()).contains("StatefulSet db stops: its PVCs keep the data");
         cluster.in(namespace).awaitServing(0);
         assertThat(cluster.in(namespace).kubectl("get", "pvc", "-o=name").output().lines())
                 .hasSize(3);
@@ -227,7 +227,7 @@ final class OwnersKT {
         ownedBy(namespace, "cassandra.datastax.com", "CassandraDatacenter");
 
         assertThat(asOperator(namespace, "scale", "sts/rack-a", "--replicas=0").errors())
-                .contains("would delete the claims");
+                .contains("would delete the PVCs");
         patchSpec(namespace, "cassandradatacenters.cassandra.datastax.com/db", "'stopped': true")
                 .orThrow();
         assertThat(cluster.in(namespace).kubectl("scale", "sts/rack-a", "--replicas=0").errors())

@@ -115,7 +115,7 @@ class VolumesKT {
         double volumes = holdfast.calls("volumes");
         cluster.createStatefulSet(membersOfDb("db", 1).claiming("log", LOCAL, "1Gi"));
         members.awaitRunning(1);
-        assertThat(holdfast.calls("claims")).as("calls about claims").isGreaterThan(claims);
+        assertThat(holdfast.calls("claims")).as("calls about PVCs").isGreaterThan(claims);
         assertThat(holdfast.calls("volumes")).as("calls about volumes").isGreaterThan(volumes);
         claims = holdfast.calls("claims");
         volumes = holdfast.calls("volumes");
@@ -127,7 +127,7 @@ class VolumesKT {
         cluster.awaitPlacement(beside);
         cluster.awaitPlacement(elsewhere);
 
-        assertThat(holdfast.calls("claims")).as("calls about claims").isEqualTo(claims);
+        assertThat(holdfast.calls("claims")).as("calls about PVCs").isEqualTo(claims);
         assertThat(holdfast.calls("volumes")).as("calls about volumes").isEqualTo(volumes);
     }
 

@@ -205,7 +205,7 @@ final class WaysHomeKT {
         cluster.kubectl("cordon", nodes.getFirst()).orThrow();
         in.deletePod(in.pods().getFirst().getMetadata().getName());
         assertThat(awaitEvent(namespace, "WaitsForVolume"))
-                .contains("until Stork has restored the claim wiki");
+                .contains("until Stork has restored the PVC wiki");
 
         putCopy(namespace, "wiki", nodes.getLast());
         in.kubectl("annotate", "pvc/wiki", StorkKey.RESTORING + "-").orThrow();

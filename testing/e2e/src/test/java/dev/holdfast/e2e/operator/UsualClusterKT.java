@@ -152,7 +152,9 @@ final class UsualClusterKT {
             Run second = drain("--accept-pause", "--delete-emptydir-data");
 
             assertThat(second.exitCode()).as(second.out() + second.err()).isZero();
-            assertThat(second.out()).contains("6 of 6 done").doesNotContain("cannot go until");
+            assertThat(second.out())
+                    .contains("6 of 6 done")
+                    .doesNotContain("cannot be drained until");
         }
     }
 }

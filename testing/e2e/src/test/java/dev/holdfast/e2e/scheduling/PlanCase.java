@@ -107,21 +107,21 @@ record PlanCase(String name, List<String> present, List<String> manifest, boolea
                         single("notes", "zonal", 1),
                         single("notes", "zonal", 2)),
                 of(
-                        "a larger claim template",
+                        "a larger volumeClaimTemplate",
                         single("notes", "zonal", 1),
                         single("notes", "zonal", 1).replace("1Gi", "2Gi")),
                 of(
-                        "a claim of another class",
+                        "a PVC of another class",
                         claim("two", "zonal"),
                         claim("two", "network"),
                         deployment("web", 1, 1, "")),
                 of(
-                        "a claim loses its class",
+                        "a PVC loses its class",
                         claim("two", "zonal"),
                         claim("two", "''"),
                         deployment("web", 1, 1, "")),
                 of(
-                        "a claim beyond the quota",
+                        "a PVC beyond the quota",
                         quota("requests.storage: 500Mi"),
                         claim("two", "zonal"),
                         deployment("web", 1, 1, "")),

@@ -358,7 +358,7 @@ class ClusterSchedulerKT {
                 () ->
                         holdfast.run("status")
                                 .out()
-                                .contains("Away from their copies: 5 pods, 1 with Required"),
+                                .contains("Running remotely: 5 pods, 1 with Required"),
                 "status counts them");
         awaitScheduler("Asks", ExitCode.OK);
         assertThat(holdfast.metric("holdfast_locality_required_remote_pods")).isOne();

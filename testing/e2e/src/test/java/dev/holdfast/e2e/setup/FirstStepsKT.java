@@ -46,7 +46,7 @@ final class FirstStepsKT {
         }
 
         assertThat(printed.get("holdfast locality -A")).containsPattern("wiki-0 .* remote");
-        assertThat(printed.get("holdfast locality -n wiki")).containsPattern("wiki-0 .* beside");
+        assertThat(printed.get("holdfast locality -n wiki")).containsPattern("wiki-0 .* local");
         assertThat(printed.get("holdfast survive -n shop")).containsPattern("any 1 zone +yes");
         assertThat(printed.values())
                 .anyMatch(text ->

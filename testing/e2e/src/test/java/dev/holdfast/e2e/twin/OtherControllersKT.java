@@ -129,7 +129,7 @@ final class OtherControllersKT {
                         tenant.holdfast()
                                 .tryEviction(tenant.namespace(), "shop-0")
                                 .errors()
-                                .contains("make room on " + nodes.get(1)),
+                                .contains("free up CPU and memory on " + nodes.get(1)),
                 "the eviction is refused");
         assertThat(cluster.kubectl("drain", nodes.getFirst(), "--timeout=2m").exitCode()).isZero();
     }

@@ -118,14 +118,14 @@ final class Scenarios {
                         },
                         Warn),
                 Scenario.of(
-                        "a second pod shares a claim",
+                        "a second pod shares a PVC",
                         trial -> {
                             trial.start(deployment("blog", 1).mounting("data").near("blog"));
                             trial.scale("blog", 2);
                         },
                         Locality),
                 Scenario.of(
-                        "pods that share a claim start together, and their node is drained",
+                        "pods that share a PVC start together, and their node is drained",
                         trial -> {
                             trial.cordon("b", "c");
                             trial.start(deployment("blog", 2).mounting("data").near("blog"));
@@ -135,7 +135,7 @@ final class Scenarios {
                         },
                         Warn),
                 Scenario.of(
-                        "pods that share a claim must be on one node",
+                        "pods that share a PVC must be on one node",
                         trial -> {
                             trial.start(deployment("blog", 2).mounting("data").beside("blog"));
                             trial.update("blog");

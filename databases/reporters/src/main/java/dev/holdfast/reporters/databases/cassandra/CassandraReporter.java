@@ -22,7 +22,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
-/** Cassandra and ScyllaDB: a rule for each keyspace in each datacenter that has pods here. */
+/**
+ * Cassandra and ScyllaDB: a rule for each keyspace in each datacenter that has pods here.
+ *
+ * <p>Each node is asked for its identity. Two nodes, and one more for each further version of the
+ * schema, are asked for the ring and the keyspaces. A keyspace's rule chooses over the racks with
+ * NetworkTopologyStrategy, and over any nodes with SimpleStrategy. A node that joins or leaves
+ * counts as one more member, in a rack of its own.
+ */
 public final class CassandraReporter implements Reporter {
     private static final int USUAL_PORT = 9042;
 
@@ -147,7 +154,7 @@ public final class CassandraReporter implements Reporter {
                                         "changes of the schema and the topology need Raft group 0");
                 voters.forEach(voter -> ring.addTo(group, voter.orElseThrow()));
             } else {
-                seen.unseen("Raft group 0 has voters elsewhere, and is not judged.");
+                seen.unseen("Raft group 0 has voters elsewhere, and is not checked.");
             }
         }
     }
@@ -160,7 +167,7 @@ public final class CassandraReporter implements Reporter {
                     "Clients choose their consistency level. The policy's quorum is taken for it.");
         }
         if (!ring.nodes().stream().allMatch(ring::isHere)) {
-            seen.unseen("Datacenters without a pod in this report are not judged.");
+            seen.unseen("Datacenters without a pod in this report are not checked.");
         }
         if (!gossips) {
             seen.unseen(

@@ -14,7 +14,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
-/** Reports the voting configuration and every shard of Elasticsearch or OpenSearch. */
+/**
+ * Reports the voting configuration and every shard of Elasticsearch or OpenSearch.
+ *
+ * <p>Each member is asked for its name, and one member for the cluster's state, its health and the
+ * roles of its nodes. The report fails if the state has fewer shards than the health counts.
+ * Without a master, the report has no groups.
+ */
 public final class Elasticsearch {
     /** What a node gives as its cluster's id before it has joined one. */
     private static final String NO_CLUSTER = "_na_";

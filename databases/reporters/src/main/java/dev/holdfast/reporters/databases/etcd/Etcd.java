@@ -31,7 +31,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Asks each member of etcd for its status, and the leader for the member list. */
+/**
+ * Asks each member of etcd for its status, and the leader for the member list.
+ *
+ * <p>A corrupt member counts as behind. That is pessimistic for reads, because the member still
+ * helps others to serve them. If a follower's metrics are closed, the report says that the links
+ * are unknown. It always says that dropped packets may show only after three minutes. etcd 3.4
+ * never asks for a login.
+ */
 public final class Etcd implements Reporter {
     /** Entries of the log by which a current member may follow the foremost one. */
     private static final long MAX_LAG = 1000;

@@ -26,6 +26,8 @@ import org.apache.kafka.common.message.MetadataResponseData;
  *
  * <p>A broker counts only if it answers itself, before the metadata is read. After a crash it
  * stands in the ISRs until its session ends, and its next process answers no client before that.
+ *
+ * <p>The reporter creates no topic.
  */
 public final class KafkaReporter implements Reporter {
     @Override

@@ -19,6 +19,9 @@ import java.util.stream.Collectors;
  * leader, and members answer at different times. So a follower that trails is asked again, and is
  * measured against where its leader was at first.
  *
+ * <p>The time that a follower needs for its backlog is estimated from its speed in the last two
+ * seconds.
+ *
  * @param pauses before each further question. Only a follower that does not move takes them all
  */
 public record CatchUp(List<Duration> pauses) {

@@ -36,6 +36,9 @@ import tools.jackson.databind.node.MissingNode;
  * Asks every member for {@code hello}, one of each replica set for the configuration, and each
  * secondary for whom it reaches. An arbiter has no users, so it gets no login. Each replica set is
  * a group; routers hold nothing.
+ *
+ * <p>On an idle replica set, a stalled secondary shows only with the next write. MongoDB makes one
+ * every 10 seconds.
  */
 public final class MongoDb implements Reporter {
     /** Seconds. From this lag on, MongoDB's flow control slows the primary down. */

@@ -65,7 +65,7 @@ public final class MySql implements Reporter {
         } else {
             throw new Unanswered(
                     Unanswered.Kind.SETTINGS,
-                    "the servers use neither group replication nor Galera, and other replication is not judged");
+                    "the servers use neither group replication nor Galera, and other replication is not checked");
         }
         try {
             each(

@@ -229,7 +229,7 @@ public final class RabbitMq {
             // The check does not name the replica that is out, so each may be needed.
             int current = current(members);
             group.needs(current, current).acked(majority).lacks(current - majority);
-            group.because("RabbitMQ says that it has no replica to spare");
+            group.because("RabbitMQ says that no further replica may fail");
         }
     }
 

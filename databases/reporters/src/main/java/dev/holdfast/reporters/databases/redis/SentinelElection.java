@@ -11,7 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The Sentinels of one master: whom they take for it, and which of them can replace it. */
+/**
+ * The Sentinels of one master: whom they take for it, and which of them can replace it.
+ *
+ * <p>The Sentinel that needs the most votes decides how many a failover needs, although a newer
+ * Sentinel may win an election with fewer.
+ */
 final class SentinelElection {
     private final SentinelMap map;
     private final List<SentinelView> watches;

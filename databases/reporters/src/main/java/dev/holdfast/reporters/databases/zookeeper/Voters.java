@@ -112,7 +112,8 @@ record Voters(List<Pod> pods, List<String> withoutPod) {
             throws IOException {
         if (configuration.contains("\ngroup.")) {
             throw new Unanswered(
-                    Unanswered.Kind.NONSENSE, "a quorum with groups and weights cannot be judged");
+                    Unanswered.Kind.NONSENSE,
+                    "a quorum with groups and weights cannot be evaluated");
         }
         List<Pod> pods = new ArrayList<>();
         List<String> withoutPod = new ArrayList<>();

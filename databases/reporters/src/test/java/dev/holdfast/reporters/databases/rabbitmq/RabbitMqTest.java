@@ -89,7 +89,7 @@ final class RabbitMqTest {
         assertThat(FOUR.pods())
                 .allSatisfy(
                         pod -> assertThat(asked.without(FOUR.node(pod)).drain()).contains(FAIL));
-        assertThat(asked.toString()).contains("no replica to spare");
+        assertThat(asked.toString()).contains("no further replica may fail");
     }
 
     @ParameterizedTest
