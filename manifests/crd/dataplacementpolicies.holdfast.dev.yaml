@@ -23,15 +23,15 @@ spec:
     - name: Safe
       type: string
       jsonPath: .status.safe
-      description: Whether the data survives what the policy asks for.
+      description: Whether the database tolerates the failures that the policy names.
     - name: Members
       type: string
       jsonPath: .status.members
-      description: "Members, of expected."
+      description: Existing and expected members.
     - name: Ready
       type: string
       jsonPath: .status.ready
-      description: "Ready members, of expected."
+      description: Ready and expected members.
     - name: Mode
       type: string
       jsonPath: .spec.enforcement
@@ -809,7 +809,7 @@ spec:
                           minLength: 1
                           maxLength: 512
                     reports:
-                      description: "How Holdfast uses DataReports. `IfPresent` (default): a fresh report replaces the role's replica groups, quorum and `uncertain`. `Required`: in addition, no running member may be evicted without a fresh report. `Additional`: both the role and the report must allow a disruption."
+                      description: "How Holdfast uses DataReports. `IfPresent` (default): a fresh report replaces the role's replica groups. If the report says what reads and writes need, it also replaces `quorum` and `uncertain`. `Required`: in addition, without a fresh report a yes becomes unknown, and no running member may be evicted. `Additional`: both the role and the report must allow a disruption."
                       type: string
                       enum:
                       - IfPresent
@@ -1121,7 +1121,7 @@ spec:
                           type: integer
                           format: int32
                     unknown:
-                      description: "Missing facts that make a result unknown, for example `node/n1: no zone`."
+                      description: "Missing facts that make a result unknown, for example `node n1 has no label topology.kubernetes.io/zone`."
                       type: array
                       maxItems: 64
                       x-kubernetes-list-type: atomic

@@ -163,7 +163,7 @@ spec:
                       minimum: 1
                       maximum: 2147483647
                     role:
-                      description: "If the pods have several policy roles: this group's role, such as `controllers`. If no role has this name, the group counts for the roles that its members have."
+                      description: "If the pods have several policy roles: this group's role, such as `controllers`. If a member has no role of this name, the group counts for the roles that the member has."
                       type: string
                       minLength: 1
                       maxLength: 63

@@ -209,7 +209,7 @@ groups:
     for: 10m
     labels: {severity: warning}
     annotations:
-      summary: Holdfast takes over 250 ms for 1 % of kube-scheduler's calls.
+      summary: Holdfast needs more than 250 ms for 1 % of kube-scheduler's calls.
       runbook: docs/alerts/HoldfastExtenderSlow.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastExtenderSlow"
   - alert: HoldfastPolicyRefused

@@ -129,7 +129,8 @@ public record PolicyStatus(
                     @Schema.MapKey("index")
                     List<GoalStatus> goals,
             @Doc("How much of the data is available now.") Optional<Exposure> exposure,
-            @Doc("Missing facts that make a result unknown, for example `node/n1: no zone`.")
+            @Doc(
+                            "Missing facts that make a result unknown, for example `node n1 has no label topology.kubernetes.io/zone`.")
                     @Schema.Each("One unknown input.")
                     @Schema.Size(max = 64)
                     List<String> unknown,

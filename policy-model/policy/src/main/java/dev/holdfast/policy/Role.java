@@ -65,9 +65,7 @@ public record Role(
                 Optional<Uncertainty> uncertain,
         @Doc(
                         "How Holdfast uses DataReports. `IfPresent` (default): a fresh report"
-                                + " replaces the role's replica groups, quorum and `uncertain`."
-                                + " `Required`: in addition, no running member may be evicted"
-                                + " without a fresh report. `Additional`: both the role and the"
+                                + " replaces the role's replica groups. If the report says what reads and writes need, it also replaces `quorum` and `uncertain`. `Required`: in addition, without a fresh report a yes becomes unknown, and no running member may be evicted. `Additional`: both the role and the"
                                 + " report must allow a disruption.")
                 Optional<Reports> reports,
         @Doc(

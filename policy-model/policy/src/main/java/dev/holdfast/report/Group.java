@@ -25,8 +25,7 @@ public record Group(
                 Optional<Integer> count,
         @Doc(
                         "If the pods have several policy roles: this group's role, such as"
-                                + " `controllers`. If no role has this name, the group counts for"
-                                + " the roles that its members have.")
+                                + " `controllers`. If a member has no role of this name, the group counts for the roles that the member has.")
                 @Schema.Size(min = 1, max = 63)
                 Optional<String> role,
         @Doc("The pods in the group.")

@@ -81,9 +81,8 @@ class PolicyCrdKT {
     @Test
     void explainShowsWhatAFieldAndItsItemsAre() {
         assertThat(cluster.kubectl("explain", "dpp.spec.roles.survive").orThrow().output())
-                .contains(
-                        "The failures that must be survived, each entry one simultaneous failure.")
-                .contains("One simultaneous failure that must be survived")
+                .contains("The goals: failures that the database must tolerate.")
+                .contains("A goal: a failure that the database must tolerate")
                 .contains("-required-");
         assertThat(cluster.kubectl("explain", "dpp").orThrow().output())
                 .contains("which pods hold data");

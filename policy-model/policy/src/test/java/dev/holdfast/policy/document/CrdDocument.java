@@ -123,9 +123,13 @@ public final class CrdDocument {
                                 "Safe",
                                 "string",
                                 ".status.safe",
-                                "Whether the data survives what the policy asks for."),
-                        column("Members", "string", ".status.members", "Members, of expected."),
-                        column("Ready", "string", ".status.ready", "Ready members, of expected."),
+                                "Whether the database tolerates the failures that the policy names."),
+                        column(
+                                "Members",
+                                "string",
+                                ".status.members",
+                                "Existing and expected members."),
+                        column("Ready", "string", ".status.ready", "Ready and expected members."),
                         column("Mode", "string", ".spec.enforcement", "Warn or Enforce."),
                         column(
                                 "Generated",
