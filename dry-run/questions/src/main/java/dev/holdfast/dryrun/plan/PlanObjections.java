@@ -1,7 +1,5 @@
 package dev.holdfast.dryrun.plan;
 
-import static java.util.Comparator.comparing;
-
 import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
 import dev.holdfast.dryrun.plan.PlacementReview.Member;
 import dev.holdfast.dryrun.plan.PlacementReview.Move;
