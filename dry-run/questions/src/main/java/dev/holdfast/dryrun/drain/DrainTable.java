@@ -21,8 +21,6 @@ import java.util.Optional;
  * The answer of {@code holdfast drain-check} without a node: a row for each node, which says
  * whether it may be drained while all others stay.
  *
- * <p>The rows are sorted by result (no, unknown, yes), then by zone and node.
- *
  * @param rows no first, then unknown, then yes; each by zone and name
  * @param replace whether the nodes are replaced, so that their local volumes are lost
  */
