@@ -6,7 +6,7 @@ import java.util.Optional;
 /** Which volumes are data and what the storage promises. */
 @Doc(
         "Which volumes contain the database's data, and how the storage system replicates them. A"
-                + " copy is one replica of a volume, as in Longhorn.")
+                + " copy is one replica of a volume.")
 public record Volume(
         @Doc(
                         "The names of the `volumeClaimTemplates` (or pod volumes) that contain"
