@@ -270,7 +270,7 @@ final class ServerOptionIT {
         assertThat(nobody.exitCode()).isEqualTo(ExitCode.DATA);
         assertThat(nobody.err()).contains("answered 422: ", "there is no StatefulSet db/nobody");
         assertThat(policy.exitCode()).isEqualTo(ExitCode.USAGE);
-        assertThat(policy.err()).contains("by the policies there; leave out --policy, --now");
+        assertThat(policy.err()).contains("against the policies there; leave out --policy, --now");
         assertThat(stranger.exitCode()).isEqualTo(ExitCode.DATA);
         assertThat(stranger.err()).contains("is no Holdfast of this version");
     }
