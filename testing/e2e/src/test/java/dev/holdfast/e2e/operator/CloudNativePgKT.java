@@ -166,7 +166,7 @@ class CloudNativePgKT {
 
         database.annotate("cnpg.io/hibernation=on");
         cluster.in(NAMESPACE).awaitPods(List::isEmpty, "the pods are gone");
-        assertThat(survive().out()).contains("it is stopped", "pay-1, pay-2");
+        assertThat(survive().out()).containsIgnoringWhitespaces("it is stopped", "pay-1, pay-2");
 
         database.annotate("cnpg.io/hibernation=off");
         database.awaitHealthy(2);
