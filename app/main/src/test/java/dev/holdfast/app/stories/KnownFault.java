@@ -21,6 +21,19 @@ enum KnownFault {
     ADVICE_WITH_A_STOPPED_COPY(-7877),
 
     /**
+     * Advice replaces a member whose only copy has failed, and the storage system puts the new copy
+     * into a zone that breaks the goal. The advice must warn that Holdfast does not choose the
+     * place.
+     */
+    ADVICE_FOR_A_NEW_VOLUME(-2865),
+
+    /**
+     * Advice counts a copy where it is, while the storage system moves it to a node that breaks the
+     * goal. The advice must warn of that copy.
+     */
+    ADVICE_WHILE_A_COPY_MOVES(-1_000_781),
+
+    /**
      * A refusal names two members that cannot leave a node, and advises an uncordon. That frees one
      * of them, while the other also needs a copy of its volume. The next refusal names only that
      * one.

@@ -591,17 +591,8 @@ final class Life {
         Suggestion advice = pick(all, number);
         Map<String, Result> before = answers();
         boolean waiting = world.pods().stream().anyMatch(PodState::isPending);
-        boolean lacksVolume =
-                world.storage.isPresent()
-                        && world.pods().stream()
-                                .anyMatch(pod -> world.scheduler.disk(pod).isEmpty());
-        boolean hasStoppedCopy =
-                world.storage
-                        .filter(disks ->
-                                world.pods().stream()
-                                        .filter(PodState::isPending)
-                                        .anyMatch(disks::hasStoppedCopy))
-                        .isPresent();
+        Set<KnownFault> excuses =
+                world.storage.map(disks -> disks.faultsOf(advice)).orElse(Set.of());
         for (String command : advice.commands()) {
             log.add("  $ " + command);
             type(command.split(" ", -1), advice);
@@ -627,12 +618,9 @@ final class Life {
                             .forEach(goal ->
                                     world.check(
                                             answers().get(goal) != Result.FAIL
-                                                    || world.excuses(
-                                                            KnownFault.ADVICE_BEFORE_THE_VOLUME,
-                                                            lacksVolume)
-                                                    || world.excuses(
-                                                            KnownFault.ADVICE_WITH_A_STOPPED_COPY,
-                                                            hasStoppedCopy),
+                                                    || excuses.stream()
+                                                            .anyMatch(fault ->
+                                                                    world.excuses(fault, true)),
                                             Harm.Promise.ADVICE_HOLDS,
                                             "%s still fails after: %s",
                                             goal,

@@ -9,6 +9,7 @@ import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.cluster.storage.StorageProfiles;
 import dev.holdfast.cluster.storage.StorageReader;
+import dev.holdfast.dryrun.advice.Suggestion;
 import dev.holdfast.harness.longhorn.LonghornModel;
 import dev.holdfast.harness.longhorn.LonghornObjects;
 import dev.holdfast.view.Change;
@@ -18,6 +19,7 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.VolumeState;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -87,8 +89,38 @@ final class ReplicatedDisks {
         return world.scheduler.disk(pod).map(VolumeState::name);
     }
 
+    /**
+     * Returns the known faults that may keep some advice from meeting its goals, if it is followed
+     * now. In each, Longhorn decides where a copy will be.
+     */
+    Set<KnownFault> faultsOf(Suggestion advice) {
+        String cautions = advice.cautions().toString();
+        Set<KnownFault> faults = EnumSet.noneOf(KnownFault.class);
+        for (PodState pod : world.pods()) {
+            if (world.scheduler.disk(pod).isEmpty()) {
+                faults.add(KnownFault.ADVICE_BEFORE_THE_VOLUME);
+            }
+            if (pod.isPending() && hasStoppedCopy(pod)) {
+                faults.add(KnownFault.ADVICE_WITH_A_STOPPED_COPY);
+            }
+            if (hasMovingCopy(pod) && cautions.contains("to a node of its own choice")) {
+                faults.add(KnownFault.ADVICE_WHILE_A_COPY_MOVES);
+            }
+        }
+        if (cautions.contains("does not choose the place of its new volumes")) {
+            faults.add(KnownFault.ADVICE_FOR_A_NEW_VOLUME);
+        }
+        return faults;
+    }
+
+    private boolean hasMovingCopy(PodState pod) {
+        return volume(pod)
+                .filter(name -> model.withLastWrite(name).stream().anyMatch(emptied::contains))
+                .isPresent();
+    }
+
     /** Whether a pod has a copy on a node without an instance manager. */
-    boolean hasStoppedCopy(PodState pod) {
+    private boolean hasStoppedCopy(PodState pod) {
         return world.scheduler.disk(pod).orElse(null) instanceof VolumeState volume
                 && volume.copies() instanceof VolumeState.Copies.Listed listed
                 && listed.current().anyMatch(node -> manager(node).isEmpty());

@@ -153,6 +153,7 @@ public final class FeasibleAdvice {
         String instead =
                 doubt.map(because -> "no move and no new member makes it a yes: " + because)
                         .orElse(NO_FAILOVER);
+        MovingCopies moving = MovingCopies.of(databases.view(), policy.roles().get(index));
         return new Advice.OfRole(
                 advice.policy(),
                 advice.name(),
@@ -164,8 +165,11 @@ public final class FeasibleAdvice {
                                         instead,
                                         one ->
                                                 new Suggestion(
-                                                        withInstructions(
-                                                                databases, policy, one.steps()),
+                                                        moving.warn(
+                                                                withInstructions(
+                                                                        databases,
+                                                                        policy,
+                                                                        one.steps())),
                                                         one.holds(),
                                                         one.margin())))
                         .toList(),
