@@ -293,11 +293,11 @@ final class ProvingMembersTest extends SixNodes {
         assertProvenBy("ns/db-1", "ns/db-2");
 
         createClaim("db-1", AN_HOUR_AGO);
-        assertRefused("does not tell whether a new member needs a repair");
+        assertRefused("does not tell whether a member needs a repair");
 
         reportAllCurrent("");
         describeAsResyncing(Durability.Query.BLIND_TO_RESYNCS);
-        assertRefused("does not tell whether a new member needs a repair");
+        assertRefused("does not tell whether a member needs a repair");
 
         check(AN_HOUR_AGO);
         assertProvenBy("ns/db-1", "ns/db-2");

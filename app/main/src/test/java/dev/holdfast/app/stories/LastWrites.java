@@ -351,7 +351,8 @@ final class LastWrites {
                                 : Excuses.LEFT_HOST_PATHS,
                         !world.excusedWithReport,
                         ", with a report");
-        if (isHealthyAndOld()) {
+        // Without a policy there is no group to report.
+        if (!groups().isEmpty() && isHealthyAndOld()) {
             checkSpareNodes(reported((_, _) -> true));
         }
     }

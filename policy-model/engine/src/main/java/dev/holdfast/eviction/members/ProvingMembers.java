@@ -218,12 +218,12 @@ public final class ProvingMembers {
                         .filter(pod -> keepsItsDisk(pod) && disk.isSharedBy(state.context(), pod))
                         .toList();
         keeping.forEach(pod -> young.doubtAbout(pod).ifPresent(doubt -> doubts.put(pod, doubt)));
-        Set<Gap> gaps = gaps(keeping, doubts, hasFreshReport());
+        Set<Gap> gaps = gaps(keeping, doubts, false);
         boolean needsTrust = !gaps.isEmpty();
         if (needsTrust) {
             doubts.keySet().removeIf(young::isTrusted);
             boolean covered = young.isTrusted() && keeping.stream().allMatch(young::isTrusted);
-            gaps = gaps(keeping, doubts, covered || hasFreshReport());
+            gaps = gaps(keeping, doubts, covered);
         }
         if (!gaps.isEmpty()) {
             SortedMap<Doubt, List<String>> names = new TreeMap<>();
@@ -246,9 +246,9 @@ public final class ProvingMembers {
      *
      * @param keeping the other members whose disks for the same data stay
      * @param doubts has those of them that may not have resynced
-     * @param vouched whether a report or the user says which members have the data
+     * @param trusted whether the user says that the other members have the data
      */
-    private Set<Gap> gaps(List<PodState> keeping, Map<PodState, Doubt> doubts, boolean vouched) {
+    private Set<Gap> gaps(List<PodState> keeping, Map<PodState, Doubt> doubts, boolean trusted) {
         Set<Gap> gaps = EnumSet.noneOf(Gap.class);
         Predicate<PodState> filled = pod -> !doubts.containsKey(pod);
         if (!doubts.isEmpty()
@@ -265,9 +265,15 @@ public final class ProvingMembers {
         Set<String> names = keeping.stream().map(PodState::name).collect(Collectors.toSet());
         Predicate<PodState> stays = pod -> names.contains(pod.name());
         AcknowledgedWrites writes = new AcknowledgedWrites(state, emptied);
-        if (!vouched && !writes.haveKnownCopies()) {
+        if (!trusted && !hasFreshReport() && !writes.haveKnownCopies()) {
             gaps.add(Gap.COPIES);
         }
+        // Cassandra calls a node that has missed writes normal, too.
+        boolean vouched =
+                trusted
+                        || (hasFreshReport()
+                                && emptied.stream()
+                                        .noneMatch(pod -> YoungDisks.isReportBlind(view, pod)));
         if (!vouched && !writes.outlive(stays, _ -> true)) {
             gaps.add(Gap.NEWEST_WRITES);
         } else if (!areLeftOutByReport(doubts.keySet()) && !writes.outlive(stays, filled)) {

@@ -126,7 +126,7 @@ record UnprovenText(GroupState state, LostDisk disk) {
         if (!reports().isEmpty()) {
             return query == Durability.Query.BLIND_TO_RESYNCS
                             || reports().stream().anyMatch(ReportState::isBlindToResyncs)
-                    ? "The database does not tell whether a new member needs a repair"
+                    ? "The database does not tell whether a member needs a repair"
                     : "The database's report does not confirm the other members";
         }
         return switch (query) {

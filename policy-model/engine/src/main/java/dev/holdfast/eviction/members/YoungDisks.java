@@ -4,6 +4,7 @@ import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.Durability;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.ReportState;
 import java.util.List;
 import java.util.Optional;
 
@@ -89,11 +90,16 @@ record YoungDisks(GroupState state, LostDisk disk, boolean failureIsDated) {
     }
 
     private static boolean isReportedFilled(ClusterView view, PodState pod) {
-        return Durability.of(view, pod).query() != Durability.Query.BLIND_TO_RESYNCS
+        return !isReportBlind(view, pod)
                 && view.reportsOf(pod).stream()
-                        .anyMatch(report ->
-                                report.callsCurrent(pod, view.time())
-                                        && !report.isBlindToResyncs());
+                        .anyMatch(report -> report.callsCurrent(pod, view.time()));
+    }
+
+    /** Whether a member that a report calls current may still lack data. */
+    static boolean isReportBlind(ClusterView view, PodState pod) {
+        List<ReportState> reports = view.reportsOf(pod);
+        return Durability.of(view, pod).query() == Durability.Query.BLIND_TO_RESYNCS
+                || (!reports.isEmpty() && reports.stream().allMatch(ReportState::isBlindToResyncs));
     }
 
     private static boolean isLater(long time, long other) {
