@@ -584,7 +584,7 @@ components:
               - "no"
               - unknown
             data:
-              description: "With `apply`: whether the data survives; absent if no data is checked. Unlike `verdict`, it also counts the volumes of Deployments without a policy."
+              description: "With `apply`: whether the data survives; absent if no data is checked. `verdict` is the worse of `pods` and this."
               type: string
               enum:
               - "yes"

@@ -52,8 +52,10 @@
 - name: app-and-database-share-a-name
   folder: app-and-database-share-a-name
   command: [plan, -f, new.yaml, --state, cluster.yaml]
-  exit: [0]
-  why: Each instance has a node of its own. With another name for the Cluster the exit code is 0.
+  exit: [1]
+  contains: [the data of shop/wiki does not survive]
+  lacks: [Probably]
+  why: Each instance has a node of its own, whatever the names are. Only the Deployment's volume is at risk.
 - name: nfs-volume-is-put-on-the-pods-node
   folder: nfs-volume-is-put-on-the-pods-node
   command: [plan, -f, new.yaml, --state, cluster.yaml]

@@ -68,6 +68,11 @@
   exit: [1]
   why: The setting ends only an attachment that a person has made.
 - name: unchanged-daemons-do-not-surge
-  command: [plan, -f, agent-stays.json, --state, agents-run.json]
+  command: [plan, -f, agent-stays.json, --state, agents-run.json, --state, agent-stays.json]
   exit: [0]
-  why: The image is the same, so no pod is replaced.
+  why: The stored DaemonSet is the same, so no pod is replaced.
+- name: daemons-without-their-stored-object
+  command: [plan, -f, agent-stays.json, --state, agents-run.json]
+  exit: [2]
+  contains: [cannot tell whether this replaces the pods]
+  why: The image is the same, but the state lacks the DaemonSet. Another field may differ, and that update would hang.

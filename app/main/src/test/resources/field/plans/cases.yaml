@@ -85,9 +85,9 @@
   why: Each new pod gets the sidecar of the running ones, so a node takes one pod.
 - name: native-sidecar-unchanged
   command: [plan, -f, wiki-unchanged.json, --state, native-sidecar.json]
-  exit: [0]
+  exit: [2]
   lacks: [removed from]
-  why: The template is unchanged, so no pod is replaced.
+  why: The pod may have this template, sidecar included. The state lacks the Deployment, which would show that.
 - name: project-node-selector
   command: [plan, -f, web-apart.json, --state, project-selector.json]
   exit: [1, 2]
@@ -161,12 +161,12 @@
   command: [plan, -f, store-one-by-one.json, --state, store-of-three.json]
   exit: [0]
   why: The update of store-two-at-once with the default strategy.
-- name: deployment-with-one-copy-ends-with-0
-  folder: deployment-with-one-copy-ends-with-0
+- name: deployment-with-one-copy
+  folder: deployment-with-one-copy
   command: [plan, -f, new.yaml, --state, cluster.yaml]
-  exit: [0]
-  contains: ['Does the data survive? No', 'Yes for the pods, but the data of db/wiki does not survive', 'To do: set storageClassName']
-  why: The exit code keeps its released meaning, and the verdict says what it leaves out.
+  exit: [1]
+  contains: ['Does the data survive? No', 'No: the data of db/wiki does not survive', 'To do: set storageClassName of PVC db/wiki']
+  why: The verdict is the worse of those about pods and data.
 - name: helm-release-beside-its-rendering
   folder: helm-release-beside-its-rendering
   command: [plan, -f, new.yaml, --state, cluster.yaml]
@@ -207,7 +207,7 @@
   why: Kubernetes 1.16 stopped serving extensions/v1beta1 for Deployments.
 - name: nfs-without-a-claim
   command: [plan, -f, nfs-without-a-claim.yaml, --state, three-nodes.json]
-  exit: [0]
+  exit: [2]
   contains: ['mounts from an NFS server without a PVC: media']
   why: Nothing says where that server is, so the answer must say that it leaves it out.
 - name: chart-without-labels

@@ -2,6 +2,7 @@ package dev.holdfast.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.exit.ExitCode;
 import dev.holdfast.testkit.Effort;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,6 +43,15 @@ final class FieldCasesTest {
         }
         if (Effort.IS_WHOLE) {
             Run fromDump = fromDump(command);
+            // A dump lacks most of a pod template. Where that matters, its plan must say so.
+            if (fromDump.out()
+                    .replaceAll("\\s+", " ")
+                    .contains("cannot tell whether this replaces")) {
+                assertThat(fromDump.exitCode())
+                        .as("%s from its dump", one)
+                        .isIn(run.exitCode(), ExitCode.CANNOT_TELL);
+                return;
+            }
             assertThat(fromDump.out())
                     .as("%s from its dump %s", one, fromDump.err())
                     .isEqualTo(run.out());

@@ -6,18 +6,20 @@ import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageReader;
+import dev.holdfast.cluster.update.StatefulSetUpdate;
+import dev.holdfast.cluster.update.StoredComparison;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.StatefulSetState;
-import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.manifest.ManifestObject.Use;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,15 +30,18 @@ final class AppliedChanges {
     private final ObjectReader reader =
             new ObjectReader(new StorageReader(List.of()), /* software= */ true);
     private final List<Change> changes = new ArrayList<>();
-    private final Map<String, List<Change>> volumes = new TreeMap<>();
-    private final Map<String, String> handles = new TreeMap<>();
+    private final AppliedVolumes volumes = new AppliedVolumes();
     private final Map<String, ListedFact.SetUpdate> updates = new TreeMap<>();
+    private final Map<String, Map<String, Object>> statefulSets = new HashMap<>();
 
     /**
      * Records the changes that an object makes. Returns empty if the view keeps nothing of its
      * kind.
      */
     Optional<Use> add(ObjectId id, Map<String, Object> object) {
+        if (volumes.addOrder(id, object, reader)) {
+            return Optional.of(Use.used);
+        }
         Optional<ObservedObject> fact = reader.read(object);
         List<Change> own = new ArrayList<>(fact.flatMap(AppliedChanges::change).stream().toList());
         if (own.isEmpty()) {
@@ -57,11 +62,10 @@ final class AppliedChanges {
         }
         if (own.getFirst() instanceof Change.StatefulSetPut(StatefulSetState set)) {
             updates.put(set.key(), ListedFactReader.update(id, object));
+            statefulSets.put(set.key(), object);
         }
         if (id.type().equals("PersistentVolume")) {
-            volumes.put(id.name(), own);
-            handles.put(
-                    id.name(), Field.root(object).at("spec").at("csi").at("volumeHandle").text());
+            volumes.add(id, object, own);
         } else {
             changes.addAll(own);
         }
@@ -99,14 +103,26 @@ final class AppliedChanges {
     }
 
     /** See {@link AppliedObjects#changesIn}. */
-    List<Change> in(ClusterView view) {
-        List<Change> all = new ArrayList<>(newVolumes(view).toList());
-        for (Change change : changes) {
-            all.add(
-                    change instanceof Change.StatefulSetPut(StatefulSetState set)
-                            ? new Change.StatefulSetPut(counted(set, view))
-                            : change);
+    List<Change> in(StoredComparison comparison) {
+        ClusterView view = comparison.view();
+        List<Change> all = new ArrayList<>();
+        // Of two objects with one name, the last counts.
+        Map<String, StatefulSetState> sets = new LinkedHashMap<>();
+        for (Change change : volumes.before(changes, view)) {
+            if (change instanceof Change.StatefulSetPut(StatefulSetState written)) {
+                StatefulSetState set = counted(written, view);
+                sets.put(set.key(), set);
+                all.add(new Change.StatefulSetPut(set));
+            } else {
+                all.add(change);
+            }
         }
+        sets.forEach((key, set) ->
+                StatefulSetUpdate.record(
+                        new ObjectId("apps", "StatefulSet", set.namespace(), set.name()),
+                        statefulSets.getOrDefault(key, Map.of()),
+                        set,
+                        comparison));
         if (!updates.isEmpty()) {
             all.add(new Change.ListedPut(List.copyOf(updates.values())));
         }
@@ -119,33 +135,5 @@ final class AppliedChanges {
         return stored != null && update != null && update.keepsCount()
                 ? set.withReplicas(stored.replicas())
                 : set;
-    }
-
-    /** Returns the changes that add the PersistentVolumes which the cluster does not have yet. */
-    private Stream<Change> newVolumes(ClusterView view) {
-        return volumes.entrySet().stream()
-                .filter(each -> view.volume(each.getKey()) == null)
-                .flatMap(each -> each.getValue().stream())
-                .map(change ->
-                        change instanceof Change.VolumePut(VolumeState volume)
-                                ? new Change.VolumePut(withStoredCopies(volume, view))
-                                : change);
-    }
-
-    /**
-     * A PersistentVolume may name a volume that its storage system has already, as after a restore.
-     */
-    private VolumeState withStoredCopies(VolumeState volume, ClusterView view) {
-        String handle = handles.getOrDefault(volume.name(), "");
-        return view.storageSystems().stream()
-                .flatMap(system ->
-                        Stream.ofNullable(
-                                view.volume(
-                                        VolumeState.withoutPersistentVolume(
-                                                handle, system.name()))))
-                .filter(stored -> stored.driver().equals(volume.driver()))
-                .findFirst()
-                .map(stored -> volume.withCopies(stored.copies()))
-                .orElse(volume);
     }
 }

@@ -8,10 +8,10 @@ import dev.holdfast.cluster.object.Renderings;
 import dev.holdfast.cluster.object.UnplannedPods;
 import dev.holdfast.cluster.object.WorkloadManifest;
 import dev.holdfast.cluster.operator.Operators;
+import dev.holdfast.cluster.update.StoredComparison;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.view.Change;
-import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.manifest.ManifestObject;
 import dev.holdfast.view.manifest.ManifestObject.Use;
@@ -20,11 +20,13 @@ import dev.holdfast.view.manifest.UnrenderedKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -60,6 +62,8 @@ public final class AppliedObjects implements ObjectSink {
                     "MutatingWebhookConfiguration",
                     "ValidatingWebhookConfiguration");
 
+    private static final Pattern NAME = Pattern.compile("[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?");
+
     private static final int MOST_ERRORS = 10;
 
     private final String namespace;
@@ -70,7 +74,7 @@ public final class AppliedObjects implements ObjectSink {
     private final Map<ObjectId, WorkloadManifest> workloads = new LinkedHashMap<>();
     private final Map<ObjectId, ManifestObject> accounts = new LinkedHashMap<>();
     private final Renderings renderings = new Renderings();
-    private final List<DumpFinding> errors = new ArrayList<>();
+    private final Set<DumpFinding> errors = new LinkedHashSet<>();
     private final List<DumpFinding> warnings = new ArrayList<>();
     private int count;
 
@@ -100,6 +104,9 @@ public final class AppliedObjects implements ObjectSink {
             Map<String, Object> placed = placed(object, id);
             ObjectId named = named(placed);
             Use use = read(named, placed).orElseGet(() -> keep(placed, file, line));
+            if (use == Use.planned) {
+                requireValid(named, placed);
+            }
             // A sample of the object's pods: from its template.
             Optional<PodState> pod =
                     use == Use.unrelated
@@ -132,9 +139,24 @@ public final class AppliedObjects implements ObjectSink {
                                             : named.namespace() + "/" + named.name(),
                             use,
                             pod,
-                            nfsMounts(placed)));
+                            nfsMounts(placed),
+                            false));
         } catch (MalformedObjectException e) {
             report(e, file, line, id);
+        }
+    }
+
+    /** The API server refuses these, and a plan would make pods of them. */
+    private static void requireValid(ObjectId id, Map<String, Object> object) {
+        // Flux fills in variables later.
+        if (!NAME.matcher(id.name().replaceAll("\\$\\{[^}]*}", "x")).matches()) {
+            throw new MalformedObjectException(
+                    "metadata.name",
+                    "must have only small letters, digits, dashes and dots, and begin and end with a letter or a digit");
+        }
+        if (id.group().equals("apps")
+                && Field.root(object).at("spec").at("replicas").number(0) < 0) {
+            throw new MalformedObjectException("spec.replicas", "must not be negative");
         }
     }
 
@@ -252,8 +274,8 @@ public final class AppliedObjects implements ObjectSink {
      * Returns what the objects change in one cluster. It keeps its PersistentVolumes, and the count
      * of a StatefulSet without {@code replicas}.
      */
-    public List<Change> changesIn(ClusterView view) {
-        return changes.in(view);
+    public List<Change> changesIn(StoredComparison comparison) {
+        return changes.in(comparison);
     }
 
     /** The Deployments, Jobs and Pods, in their order. */
@@ -295,13 +317,14 @@ public final class AppliedObjects implements ObjectSink {
      *
      * @param present the resources that the cluster already has, as far as they were read
      */
-    public List<Rollout> rollouts(ClusterView view, Map<ObjectId, Map<?, ?>> present) {
+    public List<Rollout> rollouts(StoredComparison comparison, Map<ObjectId, Map<?, ?>> present) {
         List<Rollout> rollouts = new ArrayList<>();
         int changed = 0;
         for (Map.Entry<ObjectId, Database> each : databases.entrySet()) {
             Database database = each.getValue();
             try {
-                rollouts.add(Operators.rollout(each.getKey(), database.resources, present, view));
+                rollouts.add(
+                        Operators.rollout(each.getKey(), database.resources, present, comparison));
                 changed += rollouts.getLast().changes().size();
             } catch (MalformedObjectException e) {
                 report(e, database.file, database.line, each.getKey());

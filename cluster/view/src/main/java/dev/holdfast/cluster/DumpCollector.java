@@ -74,6 +74,7 @@ final class DumpCollector implements ObjectSink {
 
     private final IdentityHashMap<ObjectVersions.Seen, ListedFact> listed = new IdentityHashMap<>();
     private final PodLists lists = new PodLists();
+    private final WholeObjects whole = new WholeObjects();
 
     DumpCollector(Dump.Options options) {
         this.profiles = options.profiles();
@@ -100,6 +101,11 @@ final class DumpCollector implements ObjectSink {
         }
         newest.see(object);
         storageGaps.see(id, object);
+        // The lists of a running cluster have no Deployments. There a plan asks for what it
+        // compares.
+        if (others.contains("Deployment.apps")) {
+            whole.see(id, object, file);
+        }
         // These objects are kept whole, for Dump.others.
         if (others.contains(id.type()) || BudgetReader.reads(id)) {
             String namespace = id.namespace().isEmpty() ? "default" : id.namespace();
@@ -255,6 +261,10 @@ final class DumpCollector implements ObjectSink {
         }
         if (!infos.stream().allMatch(DumpInfo::parameterNames)) {
             facts.add(new ListedFact.ParameterNamesUnread());
+        }
+        // holdfast dump leaves out most fields.
+        if (infos.isEmpty()) {
+            facts.addAll(whole.facts(files));
         }
         copied.putAll(answers.copies());
         ClusterView view =

@@ -7,6 +7,7 @@ import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.view.AutoscalerHint;
+import dev.holdfast.view.storage.CloudDisks;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -83,6 +84,7 @@ final class ReadFields {
                     at(copy, "parameters")
                             .replaceAll((key, value) ->
                                     storageClass.layout().read().contains(key)
+                                                    || CloudDisks.reads(storageClass, key)
                                             ? value
                                             : leftOut(value));
             case ObservedObject.OfPolicy _ ->

@@ -246,6 +246,7 @@ public final class Questions {
         requireComplete(situation.unreadLists());
         return Locality.of(
                 situation.view(),
+                this::databases,
                 key -> chosen.test(key) && shows(key) && isReadable(key),
                 restarts,
                 examined,

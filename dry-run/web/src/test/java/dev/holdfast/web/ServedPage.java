@@ -3,6 +3,7 @@ package dev.holdfast.web;
 import dev.holdfast.cluster.Dump;
 import dev.holdfast.cluster.InlineObjects;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
+import dev.holdfast.dryrun.plan.ManifestUpdates;
 import dev.holdfast.dryrun.plan.Manifests;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.policy.document.Problem;
@@ -37,6 +38,8 @@ public final class ServedPage implements AutoCloseable {
     private final ServerShell shell = new ServerShell();
     private final HttpClient client = HttpClient.newHttpClient();
     private final int port;
+    private final Function<Situation, Snapshot> taking;
+    private volatile Snapshot snapshot;
 
     public ServedPage(PageAccess access, Path cluster)
             throws ServerShell.OpenFailed, UnreadableDocumentException {
@@ -45,20 +48,29 @@ public final class ServedPage implements AutoCloseable {
 
     public ServedPage(PageAccess access, Path cluster, Function<Situation, Snapshot> taking)
             throws ServerShell.OpenFailed, UnreadableDocumentException {
-        Dump read = Dump.read(List.of(cluster), Dump.Options.defaults());
-        Snapshot snapshot =
-                taking.apply(
-                        new Situation(
-                                read.view(),
-                                Presets.builtIn(),
-                                PresetResources.NONE,
-                                read.newest().orElseGet(Instant::now),
-                                read.view().hasEveryPod(),
-                                List.of()));
+        this.taking = taking;
+        this.snapshot = read(cluster);
         RouteTable routes =
                 WebRoutes.pageAndApi(access, () -> snapshot, Duration.ZERO, new StatefulSetsOnly());
         ListenAt anywhere = new ListenAt("127.0.0.1", 0, Optional.empty());
         this.port = shell.openRoutes(anywhere, ListenerLimits.DEFAULT, routes);
+    }
+
+    private Snapshot read(Path cluster) throws UnreadableDocumentException {
+        Dump read = Dump.read(List.of(cluster), Dump.Options.defaults());
+        return taking.apply(
+                new Situation(
+                        read.view(),
+                        Presets.builtIn(),
+                        PresetResources.NONE,
+                        read.newest().orElseGet(Instant::now),
+                        read.view().hasEveryPod(),
+                        List.of()));
+    }
+
+    /** Serves another cluster from now on. */
+    public void become(Path cluster) throws UnreadableDocumentException {
+        snapshot = read(cluster);
     }
 
     /** On loopback. */
@@ -128,7 +140,8 @@ public final class ServedPage implements AutoCloseable {
                                             List.of(),
                                             Optional.empty(),
                                             List.of(),
-                                            List.copyOf(read.accounts().values())),
+                                            List.copyOf(read.accounts().values()),
+                                            ManifestUpdates.NONE),
                             problems);
         }
     }

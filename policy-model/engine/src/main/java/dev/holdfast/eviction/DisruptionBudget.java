@@ -171,7 +171,8 @@ public record DisruptionBudget(
         if (status.isEmpty()) {
             return new Remedy.InWords("try again when Kubernetes has updated its status");
         }
-        if (status.get().healthy < status.get().expected) {
+        // Just after an eviction, the status has spent it and still counts the pod.
+        if (status.get().healthy < status.get().expected || status.get().mayBeDown() > 0) {
             return new BudgetRemedy.WaitForBudget(namespace, name);
         }
         return isOfOperator(pod)

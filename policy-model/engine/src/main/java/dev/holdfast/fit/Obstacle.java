@@ -139,8 +139,13 @@ public record Obstacle(
                             ? "remove the taint of " + node + ", or tolerate it in the pod template"
                             : taint.map(known -> known.fix(Printable.escape(subject), node))
                                     .orElseGet(() ->
-                                            "wait until %s has lost the temporary taint %s"
-                                                    .formatted(node, Printable.escape(subject)));
+                                            NodeState.Taint.isOfRemoval(subject)
+                                                    ? "add a node that the pod can use, since an autoscaler is removing "
+                                                            + node
+                                                    : "wait until %s has lost the temporary taint %s"
+                                                            .formatted(
+                                                                    node,
+                                                                    Printable.escape(subject)));
             case NodeAffinity ->
                     subject.isEmpty()
                             ? "let the nodeSelector or node affinity of the pod template allow "

@@ -70,6 +70,23 @@ public interface BudgetRemedy extends Remedy {
         }
     }
 
+    /** The evictions that a PodDisruptionBudget holds up would harm a database. */
+    record KeepBudget(String budget) implements BudgetRemedy {
+        @Override
+        public String action() {
+            return "leave PodDisruptionBudget %s as it is while the database cannot do without these pods"
+                    .formatted(budget);
+        }
+    }
+
+    /** Kubernetes is about to detach a volume whose pod has left. */
+    record AwaitDetach(String claim) implements BudgetRemedy {
+        @Override
+        public String action() {
+            return "wait until Kubernetes has detached the volume of " + claim;
+        }
+    }
+
     /** An operator lifts a PodDisruptionBudget by itself. */
     record AwaitOperator() implements BudgetRemedy {
         @Override

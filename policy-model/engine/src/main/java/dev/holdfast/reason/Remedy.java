@@ -475,6 +475,7 @@ public interface Remedy {
                     WaitForReport _,
                     RenewReport _,
                     WaitForCopies _,
+                    BudgetRemedy.AwaitDetach _,
                     StorageRemedy.AwaitMove _,
                     StorageRemedy.AwaitRebuild _,
                     StorageRemedy.RepairStorage _,

@@ -395,4 +395,15 @@ public sealed interface StorageRemedy extends Remedy {
                     .formatted(system);
         }
     }
+
+    /** A setting of a volume ties it to the node of its only copy. */
+    record Unpin(String subject, String system) implements StorageRemedy {
+        @Override
+        public String action() {
+            return system.equalsIgnoreCase("longhorn")
+                    ? "%s has dataLocality: strict-local, which ties it to its node. Stop its pod, and set best-effort on the detached Volume; Longhorn can then move it"
+                            .formatted(subject)
+                    : new Remedy.MoveVolume(subject).action();
+        }
+    }
 }

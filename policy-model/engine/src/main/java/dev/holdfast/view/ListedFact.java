@@ -208,6 +208,14 @@ public sealed interface ListedFact {
     }
 
     /**
+     * A workload or an operator's resource with all its fields, which a plan compares with its
+     * manifest.
+     *
+     * @param id its kind with its API group, and its {@code namespace/name}
+     */
+    record StoredObject(String id, Map<?, ?> object) implements ListedFact {}
+
+    /**
      * How a StatefulSet of a manifest is applied to the stored one.
      *
      * @param key {@code namespace/name}

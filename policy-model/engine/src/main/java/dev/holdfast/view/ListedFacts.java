@@ -67,6 +67,7 @@ public final class ListedFacts {
             case ListedFact.VolumePlaces it -> it.volume();
             case ListedFact.SetStatus it -> it.key();
             case ListedFact.SetUpdate it -> it.key();
+            case ListedFact.StoredObject it -> it.id();
             case ListedFact.UnusableClaim it -> it.key();
         };
     }

@@ -352,6 +352,13 @@ public record NodeState(
             this(key, value, effect, Optional.empty());
         }
 
+        /**
+         * Whether an autoscaler sets a taint with this key on a node that it is about to delete.
+         */
+        public static boolean isOfRemoval(String key) {
+            return CHOSEN.contains(key);
+        }
+
         /** Whether the key is one that a program sets while the node starts. */
         private boolean isOfStart() {
             return !CHOSEN.contains(key) && PassingTaints.isOfStart(key);

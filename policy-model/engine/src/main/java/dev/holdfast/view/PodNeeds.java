@@ -290,4 +290,21 @@ public record PodNeeds(
                     .map(namespaceSelector.get()::matches);
         }
     }
+
+    /** Returns these needs with another required anti-affinity. */
+    public PodNeeds withAntiAffinity(List<AffinityTerm> terms) {
+        return new PodNeeds(
+                requests,
+                terms,
+                notModelled,
+                mayPreempt,
+                spread,
+                hostVolumes,
+                storesInPod,
+                emptyDir,
+                priority,
+                affinity,
+                hostPorts,
+                resources);
+    }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -156,6 +157,21 @@ public record StatefulSetState(
                 deletesClaims,
                 ownerKind,
                 parallel);
+    }
+
+    /**
+     * Whether another version of this StatefulSet plainly has another pod template. The view lacks
+     * most fields of a template, so this may miss a difference.
+     */
+    public boolean differsInTemplate(StatefulSetState other) {
+        return placesOtherwise(other)
+                || !template.software().mayComeFrom(other.template.software())
+                || !Set.copyOf(template.claims()).equals(Set.copyOf(other.template.claims()));
+    }
+
+    /** Whether the pods of another version of this StatefulSet may need other nodes. */
+    public boolean placesOtherwise(StatefulSetState other) {
+        return template.differsFrom(other.template) || other.template.differsFrom(template);
     }
 
     /** Returns the highest ordinal plus one. */

@@ -41,10 +41,18 @@ class DisruptionBudgetTest {
     }
 
     @Test
-    void aSpentBudgetIsWaitedForOnlyWhileOneOfItsPodsIsDown() {
+    void aSpentBudgetIsWaitedForUnlessItNeedsAllItsPods() {
         assertThat(remedies(budget("db", 0, false)))
                 .containsExactly(new BudgetRemedy.WaitForBudget("ns", "db"));
+        // Just after an eviction, the status still counts the pod.
         assertThat(remedies(budget("db", 0, true)))
+                .containsExactly(new BudgetRemedy.WaitForBudget("ns", "db"));
+        assertThat(
+                        remedies(
+                                budget(
+                                        "db",
+                                        LabelSelector.EVERYTHING,
+                                        Optional.of(new Count(3, 3, 3, 0)))))
                 .containsExactly(new BudgetRemedy.EditBudget("ns", "db"));
     }
 

@@ -26,6 +26,7 @@ import dev.holdfast.presets.format.InvalidPresetException;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Unread;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -319,6 +320,17 @@ final class ClusterOptions {
     /** Whether the question is about a running cluster, which may be read again. */
     boolean isLive(List<Path> more) {
         return state.isEmpty() && more.isEmpty();
+    }
+
+    /**
+     * Returns the objects that a plan compares with its manifest. The view of files has them
+     * already.
+     */
+    List<ListedFact> stored(List<Path> more, Set<String> namespaces, Set<String> kinds)
+            throws CommandFailed {
+        return isLive(more) && !namespaces.isEmpty()
+                ? options.stored(namespaces, kinds)
+                : List.of();
     }
 
     /** Hands out the objects of manifests, which need not be of kinds that rules read. */

@@ -9,6 +9,7 @@ import dev.holdfast.presets.Presets;
 import dev.holdfast.serving.ListenAt;
 import dev.holdfast.serving.ListenerToken;
 import dev.holdfast.serving.ServerShell;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.web.WebRoutes;
 import dev.holdfast.web.access.LocalAccess;
 import dev.holdfast.web.snapshot.Snapshot;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
@@ -126,6 +128,16 @@ public final class PageCommand implements Callable<Integer> {
                 @Nullable String message = e.getMessage();
                 throw new Snapshot.NotKnown(
                         message == null ? "the cluster cannot be read" : message);
+            }
+        }
+
+        @Override
+        public List<ListedFact> forManifest(Set<String> namespaces, Set<String> kinds)
+                throws Snapshot.NotKnown {
+            try {
+                return source.stored(files, namespaces, kinds);
+            } catch (CommandFailed e) {
+                throw new Snapshot.NotKnown(String.valueOf(e.getMessage()));
             }
         }
     }

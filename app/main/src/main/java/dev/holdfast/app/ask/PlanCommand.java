@@ -24,6 +24,7 @@ import dev.holdfast.policy.document.Problem;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.manifest.ManifestObject;
 import java.io.PrintWriter;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -158,8 +160,18 @@ public final class PlanCommand implements Callable<Integer> {
                                 ? namespaceOf(name.orElseThrow(), namespace, situation.view())
                                 : namespace,
                         applied);
+        List<ListedFact> stored =
+                source.stored(
+                        List.of(),
+                        AppliedManifests.namespacesOf(applied),
+                        applied.accounts().keySet().stream()
+                                .map(ObjectId::kind)
+                                .collect(Collectors.toSet()));
         Manifests changes =
-                AppliedManifests.of(source.candidates(situation.view(), err), applied, situation);
+                AppliedManifests.of(
+                        source.candidates(situation.view(), err),
+                        applied,
+                        situation.with(List.of(new Change.ListedPut(stored))));
         if (!applied.errors().isEmpty()) {
             throw CommandFailed.mistakes(DumpFinding.lines(applied.errors()));
         }

@@ -21,6 +21,7 @@ import dev.holdfast.operations.state.ObjectLister;
 import dev.holdfast.operations.state.StateFiles;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.recognition.ReadPods;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PodState;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -114,6 +115,13 @@ final class StateOptions {
             return ListedObjects.has(client, resource, place, name);
         } catch (KubernetesClientException e) {
             throw cluster().unavailable(e);
+        }
+    }
+
+    /** Returns the objects of the running cluster that a plan compares with its manifest. */
+    List<ListedFact> stored(Set<String> namespaces, Set<String> kinds) throws CommandFailed {
+        try (KubernetesClient client = cluster().client(1)) {
+            return ListedObjects.stored(client, namespaces, kinds);
         }
     }
 

@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster of the service for people's questions, databases without a policy among it. */
@@ -75,11 +76,17 @@ final class ServedSnapshots implements Snapshot.Source {
     }
 
     @Override
-    public List<ListedFact> admission(Set<String> namespaces) throws Snapshot.NotKnown {
+    public List<ListedFact> forManifest(Set<String> namespaces, Set<String> kinds)
+            throws Snapshot.NotKnown {
         try {
             return source.client()
                     .map(ClusterClient::impatient)
-                    .map(client -> ListedObjects.admission(client, namespaces))
+                    .map(client ->
+                            Stream.of(
+                                            ListedObjects.admission(client, namespaces),
+                                            ListedObjects.stored(client, namespaces, kinds))
+                                    .flatMap(List::stream)
+                                    .toList())
                     .orElse(List.of());
         } catch (KubernetesClientException e) {
             throw new Snapshot.NotKnown(

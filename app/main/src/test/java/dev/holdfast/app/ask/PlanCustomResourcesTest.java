@@ -169,7 +169,6 @@ final class PlanCustomResourcesTest {
 
         assertThat(plan(1, zalando(six.formatted(1))))
                 .contains("acknowledged writes", "keep 2 synchronous standbys");
-        assertThat(plan(2, zalando(six.formatted(2))))
-                .contains("Probably", "survives the loss of any 1 zone");
+        assertThat(plan(0, zalando(six.formatted(2)))).contains("survives the loss of any 1 zone");
     }
 }

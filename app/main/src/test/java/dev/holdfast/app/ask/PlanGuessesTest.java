@@ -183,7 +183,6 @@ final class PlanGuessesTest {
     @CsvSource({
         "Warn, 4, 3, 2, 2 Unknown: the updates of db/ab",
         "Warn, 4, 2, 2, 0 Yes",
-        "Warn, 4, 3, 1, 0 Yes",
         "Warn, 3, 3, 2, 0 Yes",
         "Enforce, 4, 3, 2, 0 Yes"
     })
@@ -200,21 +199,24 @@ final class PlanGuessesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Warn, true", "Enforce, false"})
-    void restartsThatAreNotCheckedTogetherAreAnAssumption(String enforcement, boolean named) {
+    @CsvSource({"Warn, 2 Unknown: the updates of db/ab", "Enforce, 0 Yes"})
+    void aNewVariableRestartsThemTogetherToo(String enforcement, String answer) {
         String[] sets =
                 addThreeSets(enforcement, 4).stream()
                         .map(set -> set.replace("value: info", "value: debug"))
                         .toArray(String[]::new);
 
-        String answer = said(cluster.apply(sets));
+        assertThat(said(cluster.apply(sets))).startsWith(answer);
+    }
 
-        assertThat(answer).startsWith("0 Yes");
-        assertThat(
-                        answer.contains(
-                                "db/ab, db/cd, db/ef do not restart their pods at the same time"))
-                .as(answer)
-                .isEqualTo(named);
+    @Test
+    void aDumpDoesNotShowThatTheyStay() {
+        String[] sets = addThreeSets("Warn", 4).toArray(String[]::new);
+
+        assertThat(said(cluster.apply(sets))).startsWith("0 Yes");
+        assertThat(said(cluster.applyToDump(sets)))
+                .startsWith(
+                        "2 Unknown: Holdfast cannot tell whether this replaces the pods of db/ab");
     }
 
     /** Adds a database of six members in three StatefulSets, and returns their manifests. */
@@ -264,7 +266,7 @@ final class PlanGuessesTest {
                                 cluster.apply(
                                         "{apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: {name: photos}}",
                                         "{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: photos}, spec: {instances: 3, storage: {size: 1Gi}}}")))
-                .contains("No HelmRelease is checked")
+                .startsWith("2 Unknown: HelmRelease db/photos is not planned")
                 .doesNotContain("The manifest has all that");
     }
 
@@ -299,7 +301,7 @@ final class PlanGuessesTest {
                                                 .replace(
                                                         "image: web",
                                                         "image: web, volumeMounts: [{name: data, mountPath: /data}]"))))
-                .contains("keep the data in a PVC of a class");
+                .contains("keep the data of Deployment db/web in a PVC of a class");
     }
 
     @Test

@@ -120,10 +120,10 @@ final class PlanManifestsTest {
     }
 
     @Test
-    void besideADatabaseAWorkloadWithoutDataCountsOnlyIfItSurelyFitsNowhere() throws IOException {
+    void besideADatabaseAWorkloadWithoutDataCountsToo() throws IOException {
         assertThat(
                         plan(
-                                0,
+                                2,
                                 store()
                                         + workload(
                                                 "Deployment", "", "runtimeClassName: kata, ", "1")
@@ -182,11 +182,16 @@ final class PlanManifestsTest {
                                 workload("Deployment", "strategy: {type: Recreate}, ", APART, "0"),
                                 running))
                 .contains("web-new-3", "removed from a1");
+        String unchanged = workload("Deployment", "", APART, "0").replace("web:2", "web:1");
+        assertThat(plan(2, unchanged, running))
+                .contains("cannot tell whether this replaces", "would hang");
         assertThat(
                         plan(
                                 0,
-                                workload("Deployment", "", APART, "0").replace("web:2", "web:1"),
-                                running))
+                                unchanged,
+                                "--state="
+                                        + Files.writeString(
+                                                folder.resolve("old.yaml"), old + unchanged)))
                 .contains("stays")
                 .doesNotContain("web-new");
     }

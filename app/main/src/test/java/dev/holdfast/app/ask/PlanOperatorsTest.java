@@ -148,13 +148,13 @@ final class PlanOperatorsTest {
     }
 
     @Test
-    void aNewInstanceCountsOnFromTheHighestNumber() {
+    void aNewInstanceGetsTheLowestFreeNumber() {
         cluster.pod("pg-2", "Cluster", INSTANCE, "a1").pod("pg-5", "Cluster", INSTANCE, "b1");
         cluster.add(postgres("instances: 2"));
 
         assertThat(plan(postgres("instances: 3")))
                 .startsWith("0 Yes:")
-                .contains("db/pg-2 a1 zone a stays", "db/pg-6 c1 zone c new", "instances: 3");
+                .contains("db/pg-2 a1 zone a stays", "db/pg-1 c1 zone c new", "instances: 3");
     }
 
     @Test

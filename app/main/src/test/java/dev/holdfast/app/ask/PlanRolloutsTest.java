@@ -85,7 +85,8 @@ final class PlanRolloutsTest {
         assertThat(roll(3, "", NODE_EACH))
                 .startsWith("2 Unknown")
                 .contains(OLD_PODS_COUNT, "give each zone a node");
-        assertThat(roll(3, "type: Recreate", NODE_EACH)).startsWith("0 Yes");
+        assertThat(roll(3, "type: Recreate", NODE_EACH))
+                .startsWith("1 No: the update of db/db stops all its members at once");
     }
 
     @ParameterizedTest

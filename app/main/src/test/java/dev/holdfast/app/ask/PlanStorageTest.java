@@ -151,6 +151,7 @@ final class PlanStorageTest {
     void aChartWithManyPodsAndLongNamesFitsOnAScreen() {
         Run run =
                 withClass("driver.longhorn.io", "")
+                        .add("{apiVersion: v1, kind: Namespace, metadata: {name: db}}")
                         .apply(
                                 NOTES,
                                 "{apiVersion: apps/v1, kind: Deployment, metadata: {name: a-release-name-and-a-long-component}, spec: {replicas: 30, template: {spec: {containers: [{name: web, image: web}]}}}}");
@@ -200,6 +201,7 @@ final class PlanStorageTest {
                         said(
                                 cluster.apply(
                                         "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 2, template: {spec: {containers: [{name: web, image: web}]}}}}")))
-                .startsWith("2 Unknown: not checked: whether admission adds a toleration for team");
+                .startsWith("2 Unknown:")
+                .contains("not checked: whether admission adds a toleration for team");
     }
 }

@@ -47,6 +47,18 @@ final class PlanWorkloadsTest {
     }
 
     @Test
+    void aSpreadWithAnEmptySelectorDependsOnTheVersionOfKubernetes() {
+        String web =
+                "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 3, template: {spec: {containers: [{name: c}], topologySpreadConstraints: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule%s}]}}}}";
+        cluster.nodes(IN_TURN);
+
+        assertThat(said(cluster.apply(web.formatted("")))).startsWith("0 Yes");
+        assertThat(said(cluster.apply(web.formatted(", labelSelector: {}"))))
+                .startsWith("2 ")
+                .contains("topologySpreadConstraints");
+    }
+
+    @Test
     void aChartWithOnlyAnUnknownKindIsUnknown() {
         cluster.nodes(IN_TURN);
 
@@ -127,7 +139,9 @@ final class PlanWorkloadsTest {
         cluster.nodes(IN_TURN).statefulSet("m", MONGO, "", "a1", "b1", "c1");
         cluster.statefulSet("wiki", "app: wiki", "", "a2");
 
-        assertThat(plan("--drain a3")).startsWith("0 Yes:").contains("do not count: db/wiki");
+        assertThat(plan("--drain a3"))
+                .startsWith("0 Yes:")
+                .contains("do not count: db/mongodb-m, db/wiki");
         assertThat(plan("--drain a2")).startsWith("1 No:").contains("db/wiki-0 - no node");
     }
 

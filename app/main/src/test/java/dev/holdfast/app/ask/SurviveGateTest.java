@@ -46,7 +46,7 @@ final class SurviveGateTest {
         cluster.statefulSet("good", "app: good", MAJORITY, "a1", "b1", "c1");
 
         assertThat(said(cluster.plan("--drain", "a2")))
-                .contains("No policy covers db/odd.", "no copy on the nodes: db/good.");
+                .contains("No policy covers db/odd.", "do not count: db/good.");
     }
 
     @Test

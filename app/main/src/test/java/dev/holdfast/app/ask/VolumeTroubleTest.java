@@ -115,7 +115,7 @@ final class VolumeTroubleTest {
         return object(
                 "apps/v1",
                 "Deployment",
-                "wiki, namespace: db",
+                "wiki, namespace: db, annotations: {holdfast.dev/data: none}",
                 "spec: {%stemplate: {metadata: {labels: {app: wiki}}, spec: {%s}}}"
                         .formatted(fields, MOUNTS));
     }
@@ -352,8 +352,7 @@ final class VolumeTroubleTest {
         assertThat(plan(update))
                 .startsWith("Unknown: db/wiki-new-1 starts only on the node of wiki-0");
         assertThat(plan(update.replace("template:", "strategy: {type: Recreate}, template:")))
-                .startsWith("Yes for the pods")
-                .contains("To do: add nodes in a second zone");
+                .startsWith("Yes");
         assertThat(
                         plan(
                                 update
@@ -362,7 +361,7 @@ final class VolumeTroubleTest {
                                                 "Namespace",
                                                 "db, labels: {holdfast.dev/locality: Preferred}",
                                                 "")))
-                .startsWith("Yes for the pods")
+                .startsWith("Yes")
                 .contains("wiki-new-1 n2");
     }
 }

@@ -23,7 +23,9 @@ import dev.holdfast.dryrun.plan.PlacementReview.Spec;
 import dev.holdfast.dryrun.plan.PlacementReview.Status;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.survive.GoalAnswer;
+import dev.holdfast.dryrun.waves.WaveOptions;
 import dev.holdfast.dryrun.why.Why;
+import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.Eviction;
@@ -34,6 +36,7 @@ import dev.holdfast.guard.Verdict;
 import dev.holdfast.move.check.MoveCheck;
 import dev.holdfast.move.check.MoveDecision;
 import dev.holdfast.operations.TrustedDatabases;
+import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.reason.Reason;
@@ -180,6 +183,71 @@ final class OneAnswerTest {
                 assertSameButForSteps(Objects.requireNonNull(shown.get(node.name())), check);
                 assertThat(Result.worse(plan, check.verdict())).as(node.name()).isEqualTo(plan);
                 seen.add(check.verdict());
+            }
+        });
+    }
+
+    @Test
+    void aBudgetThatNeverAllowsAnEvictionIsANoEverywhere() {
+        DisruptionBudget never =
+                new DisruptionBudget(
+                        "ns",
+                        "never",
+                        LabelSelector.EVERYTHING,
+                        Optional.empty(),
+                        Optional.of(new DisruptionBudget.Limit(0, false)),
+                        false,
+                        Optional.empty(),
+                        false);
+        forAllClusters((cluster, seen) -> {
+            Questions held =
+                    new Questions(
+                            cluster.questions()
+                                    .situation()
+                                    .with(DisruptionBudgets.of(List.of(never))));
+            Map<String, DrainCheck> shown = held.drainOfEachNode();
+            for (String node : cluster.nodes()) {
+                DrainCheck check = held.drain(node);
+                Status plan = plan(held, List.of(node), List.of());
+                assertThat(Objects.requireNonNull(shown.get(node)).verdict())
+                        .as(node)
+                        .isEqualTo(check.verdict());
+                assertThat(plan.evictions().map(PlacementReview.Verdict::result))
+                        .as(node)
+                        .contains(check.verdict());
+                if (cluster.members().stream()
+                        .anyMatch(pod -> pod.isOn(node) && pod.ready() && !pod.terminating())) {
+                    assertThat(List.of(check.verdict(), plan.verdict().result()))
+                            .as(node)
+                            .containsOnly(Result.FAIL);
+                    assertThat(
+                                    held.waves(
+                                                    new WaveOptions(
+                                                            List.of(node),
+                                                            WaveOptions.UNLIMITED,
+                                                            false))
+                                            .found())
+                            .as(node)
+                            .isEmpty();
+                }
+                seen.add(check.verdict());
+            }
+        });
+    }
+
+    @Test
+    void theDrainOfANodeWithoutPodsOrCopiesIsAYesWhateverFailsElsewhere() {
+        forAllClusters((cluster, seen) -> {
+            Questions questions =
+                    cluster.questions()
+                            .supposing(
+                                    List.of(
+                                            new Change.NodePut(
+                                                    NodeState.ready("empty", Map.of()))));
+            if (questions.drain("empty").verdict() == Result.HOLD) {
+                Status plan = plan(questions, List.of("empty"), List.of());
+                assertThat(plan.verdict().result()).as(plan.summary()).isEqualTo(Result.HOLD);
+                seen.addAll(goals(questions));
             }
         });
     }

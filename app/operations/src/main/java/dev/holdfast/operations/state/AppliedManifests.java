@@ -4,14 +4,21 @@ import dev.holdfast.cluster.AppliedObjects;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.UnplannedPods;
 import dev.holdfast.cluster.object.WorkloadManifest;
+import dev.holdfast.cluster.update.ComparedKinds;
+import dev.holdfast.cluster.update.StoredComparison;
+import dev.holdfast.dryrun.plan.ManifestUpdates;
 import dev.holdfast.dryrun.plan.Manifests;
 import dev.holdfast.dryrun.plan.PlacementReview;
 import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.manifest.ManifestObject;
 import dev.holdfast.view.manifest.PlannedWorkload;
+import dev.holdfast.view.manifest.Rollout;
+import dev.holdfast.view.manifest.UnrenderedKind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -37,8 +44,37 @@ public final class AppliedManifests {
      * @param first changes that come before them
      */
     public static Manifests of(List<Change> first, AppliedObjects applied, Situation situation) {
+        return of(first, applied, situation, false);
+    }
+
+    /** Returns the namespaces whose stored objects {@link #of} compares, if the view has them. */
+    public static Set<String> namespacesOf(AppliedObjects applied) {
+        return applied.accounts().keySet().stream()
+                .filter(ComparedKinds::has)
+                .map(ObjectId::namespace)
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Translates the objects for one outcome.
+     *
+     * @param replacesIfUnsure see {@link StoredComparison}
+     */
+    private static Manifests of(
+            List<Change> first,
+            AppliedObjects applied,
+            Situation situation,
+            boolean replacesIfUnsure) {
+        StoredComparison comparison = new StoredComparison(situation.view(), replacesIfUnsure);
         Map<ObjectId, Map<?, ?>> present = OperatorResources.foundIn(situation);
         Map<ObjectId, ManifestObject> accounts = accounts(applied, situation);
+        applied.resources()
+                .forEach((id, object) -> {
+                    if (UnrenderedKind.has(id.group(), id.kind())
+                            && (hasNoData(object) || comparison.isUnchanged(id, object))) {
+                        accounts.computeIfPresent(id, (_, its) -> its.asHarmless());
+                    }
+                });
         List<PlannedWorkload> workloads = new ArrayList<>();
         int left = PlacementReview.MOST_PODS;
         Map<String, Map<String, List<PodState>>> running = new HashMap<>();
@@ -48,7 +84,7 @@ public final class AppliedManifests {
                                     each.getKey().namespace(),
                                     namespace -> byWorkload(situation.view().pods(namespace)))
                             .getOrDefault(each.getKey().name(), List.of());
-            Optional<PlannedWorkload> planned = each.getValue().in(situation.view(), own, left);
+            Optional<PlannedWorkload> planned = each.getValue().in(comparison, own, left);
             if (planned.isPresent()) {
                 workloads.add(planned.get());
                 left -= planned.get().pods().size();
@@ -57,16 +93,29 @@ public final class AppliedManifests {
                         each.getKey(), (_, its) -> its.as(ManifestObject.Use.unplanned));
             }
         }
+        List<Change> changes =
+                Stream.of(first, applied.changesIn(comparison)).flatMap(List::stream).toList();
+        List<Rollout> rollouts = applied.rollouts(comparison, present);
         return new Manifests(
-                Stream.of(first, applied.changesIn(situation.view()))
-                        .flatMap(List::stream)
-                        .toList(),
-                applied.rollouts(situation.view(), present),
+                changes,
+                rollouts,
                 applied.resources().isEmpty()
                         ? Optional.empty()
                         : Optional.of(situation.resources().with(overlay(present, applied))),
                 workloads,
-                List.copyOf(accounts.values()));
+                List.copyOf(accounts.values()),
+                new ManifestUpdates(
+                        comparison.updates(),
+                        comparison.fields(),
+                        comparison.undecided(),
+                        replacesIfUnsure || comparison.undecided().isEmpty()
+                                ? Optional.empty()
+                                : Optional.of(of(first, applied, situation, true))));
+    }
+
+    private static boolean hasNoData(Map<?, ?> object) {
+        return ValuePath.of("metadata.annotations").read(object) instanceof Map<?, ?> annotations
+                && "none".equals(annotations.get(WellKnown.DATA));
     }
 
     private static Map<String, List<PodState>> byWorkload(List<PodState> pods) {
@@ -101,7 +150,8 @@ public final class AppliedManifests {
                         Optional.of(
                                 UnplannedPods.ofDatabase(
                                         id, applied.resources().getOrDefault(id, Map.of()))),
-                        account.nfsMounts());
+                        account.nfsMounts(),
+                        false);
             }
             boolean isRead =
                     read.contains(id.type())

@@ -13,6 +13,7 @@ import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.cluster.storage.StorageReader;
+import dev.holdfast.cluster.update.ComparedKinds;
 import dev.holdfast.cluster.vendor.ImageReader;
 import dev.holdfast.cluster.vendor.StorageVendor;
 import dev.holdfast.cluster.vendor.all.ImageReaders;
@@ -21,6 +22,7 @@ import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.kube.ApiErrors;
 import dev.holdfast.kube.ApiResource;
 import dev.holdfast.kube.ListRequest;
+import dev.holdfast.kube.ResourceList;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.VolumeState;
@@ -67,6 +69,12 @@ public record ListedObjects(
      * volume copies.
      */
     public static final String DRAIN_LEASE = "the copies that holdfast drain has wiped";
+
+    /**
+     * For the objects of one kind in one namespace, so that a question cannot fill the service's
+     * memory.
+     */
+    private static final long MOST_STORED_BYTES = 32L << 20;
 
     private static final Pattern NAMESPACE = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
 
@@ -169,6 +177,31 @@ public record ListedObjects(
                                         .ifPresent(facts::add));
             } catch (KubernetesClientException e) {
                 requireForbidden(e);
+            }
+        }
+        return facts;
+    }
+
+    /**
+     * Lists the stored objects that a plan compares with its manifest. Those that cannot be listed
+     * are left out, and the plan then tries both outcomes of an update.
+     *
+     * @param kinds the kinds of the manifest's objects
+     */
+    public static List<ListedFact> stored(
+            KubernetesClient client, Set<String> namespaces, Set<String> kinds) {
+        List<ListedFact> facts = new ArrayList<>();
+        for (String namespace : namespaces.stream().filter(NAMESPACE.asMatchPredicate()).toList()) {
+            for (ApiResource kind : ComparedKinds.among(kinds)) {
+                if (ResourceList.of(client, kind, namespace, MOST_STORED_BYTES)
+                        instanceof ResourceList.Found(var objects)) {
+                    objects.forEach(object ->
+                            facts.add(
+                                    ComparedKinds.fact(
+                                            ObjectId.of(
+                                                    kind, namespace, ObjectId.of(object).name()),
+                                            object)));
+                }
             }
         }
         return facts;

@@ -129,20 +129,19 @@ final class NeedsReader {
 
     /**
      * Reads the topology spread constraints that can exclude a node. Returns none if one of them
-     * cannot be read. An empty selector counts no pod.
+     * cannot be read, or has an empty selector: that counts no pod up to Kubernetes 1.37, and all
+     * pods since 1.38.
      */
     private static List<PodNeeds.Spread> spread(Field spec, Map<String, String> labels) {
         List<PodNeeds.Spread> spread = new ArrayList<>();
         for (Field one : hardSpread(spec)) {
             Optional<PodNeeds.AffinityTerm> term = term(one, labels);
-            if (term.isEmpty()) {
+            if (term.isEmpty() || term.get().selector().keys().isEmpty()) {
                 return List.of();
             }
             spread.add(
                     new PodNeeds.Spread(
-                            term.get().selector().keys().isEmpty()
-                                    ? LabelSelector.NOTHING
-                                    : term.get().selector(),
+                            term.get().selector(),
                             term.get().topologyKey(),
                             one.at("maxSkew").number(1),
                             Math.max(1, one.at("minDomains").number(1)),

@@ -299,7 +299,8 @@ public final class PodReader {
                 : Optional.empty();
     }
 
-    private static List<PodState.Mount> mounts(Field spec, String pod) {
+    /** Returns the claims that a pod of this name mounts. */
+    public static List<PodState.Mount> mounts(Field spec, String pod) {
         List<PodState.Mount> mounts = new ArrayList<>();
         for (Field volume : spec.at("volumes").items()) {
             String name = volume.at("name").text();

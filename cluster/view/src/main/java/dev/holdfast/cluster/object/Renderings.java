@@ -8,11 +8,18 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds the HelmReleases, HelmCharts and Kustomizations of a manifest whose rendering is in that
- * manifest too. It goes by the labels that charts and {@code flux build} put on their objects.
+ * Finds the HelmReleases, HelmCharts, Kustomizations and Argo CD Applications of a manifest whose
+ * rendering is in that manifest too. It goes by the labels that charts, {@code flux build} and Argo
+ * CD put on their objects.
  */
 public final class Renderings {
-    private record Source(boolean chart, String namespace, String name) {}
+    private enum Tool {
+        HELM,
+        FLUX,
+        ARGO
+    }
+
+    private record Source(Tool tool, String namespace, String name) {}
 
     private final Map<ObjectId, Source> wanted = new HashMap<>();
     private final Set<Source> found = new HashSet<>();
@@ -30,22 +37,33 @@ public final class Renderings {
                 .ifPresent(name ->
                         found.add(
                                 new Source(
-                                        false,
+                                        Tool.FLUX,
                                         text(labels, "kustomize.toolkit.fluxcd.io/namespace")
                                                 .orElse(id.namespace()),
                                         name)));
+        text(at(at(object, "metadata"), "annotations"), "argocd.argoproj.io/tracking-id")
+                .map(tracking -> tracking.replaceFirst(":.*", ""))
+                .or(() -> text(labels, "argocd.argoproj.io/instance"))
+                // Before Argo CD 3 this label was its mark. Others use it too, so only a workload
+                // counts.
+                .or(() ->
+                        text(labels, "app.kubernetes.io/instance")
+                                .filter(_ -> makesPods && id.group().equals("apps")))
+                // An Application outside Argo CD's namespace is called NAMESPACE_NAME.
+                .ifPresent(
+                        name -> found.add(new Source(Tool.ARGO, "", name.replaceFirst(".*_", ""))));
         if (makesPods && !wanted.containsKey(id)) {
             // Some charts set no labels, and name their workload after the release. A database's
             // custom resource beside the release often has that name, too.
             if (id.group().equals("apps")) {
-                found.add(new Source(true, id.namespace(), id.name()));
+                found.add(new Source(Tool.HELM, id.namespace(), id.name()));
             }
             Stream.of(labels, at(at(at(at(object, "spec"), "template"), "metadata"), "labels"))
                     .filter(Renderings::isOfHelm)
                     .flatMap(its ->
                             Stream.of("app.kubernetes.io/instance", "release")
                                     .flatMap(key -> text(its, key).stream()))
-                    .forEach(release -> found.add(new Source(true, id.namespace(), release)));
+                    .forEach(release -> found.add(new Source(Tool.HELM, id.namespace(), release)));
         }
     }
 
@@ -63,15 +81,17 @@ public final class Renderings {
             case "HelmRelease.helm.toolkit.fluxcd.io" ->
                     Optional.of(
                             new Source(
-                                    true,
+                                    Tool.HELM,
                                     namespace,
                                     text(spec, "releaseName")
                                             .orElse(
                                                     target.map(it -> it + "-").orElse("")
                                                             + id.name())));
-            case "HelmChart.helm.cattle.io" -> Optional.of(new Source(true, namespace, id.name()));
+            case "HelmChart.helm.cattle.io" ->
+                    Optional.of(new Source(Tool.HELM, namespace, id.name()));
             case "Kustomization.kustomize.toolkit.fluxcd.io" ->
-                    Optional.of(new Source(false, id.namespace(), id.name()));
+                    Optional.of(new Source(Tool.FLUX, id.namespace(), id.name()));
+            case "Application.argoproj.io" -> Optional.of(new Source(Tool.ARGO, "", id.name()));
             default -> Optional.empty();
         };
     }

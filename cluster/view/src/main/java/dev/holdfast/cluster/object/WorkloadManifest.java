@@ -2,6 +2,8 @@ package dev.holdfast.cluster.object;
 
 import dev.holdfast.cluster.document.Field;
 import dev.holdfast.cluster.document.MalformedObjectException;
+import dev.holdfast.cluster.update.StoredComparison;
+import dev.holdfast.cluster.update.WorkloadUpdate;
 import dev.holdfast.fit.PodAdmission;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
@@ -97,7 +99,7 @@ public final class WorkloadManifest {
         }
         // Reads every field once, so that errors come with their file.
         var _ = workload.claims(workload.example());
-        var _ = workload.surges(workload.replicas(0));
+        var _ = WorkloadUpdate.pace(id, root.at("spec"), workload.replicas(0));
         return Optional.of(workload);
     }
 
@@ -142,9 +144,12 @@ public final class WorkloadManifest {
      * Returns what becomes of the workload's pods in a cluster. Empty if it cannot be planned: it
      * has more than {@code most} pods or too many claims, or is a DaemonSet with claims.
      *
+     * @param comparison gets its update
      * @param others pods of the workload's namespace, which must include all of its own
      */
-    public Optional<PlannedWorkload> in(ClusterView view, List<PodState> others, int most) {
+    public Optional<PlannedWorkload> in(
+            StoredComparison comparison, List<PodState> others, int most) {
+        Map<?, ?> object = (Map<?, ?>) Objects.requireNonNull(root.value());
         PodState made = example();
         List<PodState> running =
                 isJob()
@@ -156,54 +161,64 @@ public final class WorkloadManifest {
                                         Comparator.comparing((PodState pod) -> !pod.ready())
                                                 .thenComparing(PodState::name))
                                 .toList();
-        // A DaemonSet's pods depend on the nodes, so the result has one pod that stands for any
-        // node, and lists all running pods as leaving.
-        if (id.kind().equals("DaemonSet")) {
-            return Optional.of(
-                            new PlannedWorkload(
-                                    id.namespace(),
-                                    id.name(),
-                                    List.of(),
-                                    List.of(),
-                                    running,
-                                    surges(1),
-                                    Optional.empty(),
-                                    false,
-                                    Optional.of(made)))
-                    .filter(_ -> made.claims().isEmpty());
-        }
-        int count = replicas(running.size());
-        if (count > most || (count > 1 && (long) count * made.claims().size() > MOST_MOUNTS)) {
+        boolean daemon = id.kind().equals("DaemonSet");
+        int count = daemon ? running.size() : replicas(running.size());
+        if (daemon
+                ? !made.claims().isEmpty()
+                : count > most
+                        || (count > 1 && (long) count * made.claims().size() > MOST_MOUNTS)) {
             return Optional.empty();
         }
-        // Pods that match the template stay, Ready ones first. New pods fill up the count.
-        List<PodState> pods =
-                running.stream()
-                        .filter(pod -> isCurrent(view, pod))
-                        .limit(count)
-                        .collect(Collectors.toCollection(ArrayList::new));
-        List<PodState> leaving = running.stream().filter(pod -> !pods.contains(pod)).toList();
-        // Only an update that replaces every pod, while one is Ready, must start a new pod first.
-        boolean surges =
-                pods.isEmpty()
-                        && count > 0
-                        && leaving.stream().anyMatch(PodState::ready)
-                        && surges(count);
+        WorkloadUpdate update =
+                new WorkloadUpdate(
+                        id,
+                        object,
+                        comparison,
+                        running,
+                        count,
+                        pod -> isCurrent(comparison.view(), pod));
+        // A DaemonSet's pods depend on the nodes, so the result has one pod that stands for any
+        // node, and lists all running pods as leaving.
+        if (daemon) {
+            update.record(List.of());
+            return Optional.of(
+                    new PlannedWorkload(
+                            id.namespace(),
+                            id.name(),
+                            List.of(),
+                            List.of(),
+                            running,
+                            update.pace().maxSurge() > 0,
+                            update.replaced(),
+                            false,
+                            Optional.of(made)));
+        }
+        // The pods that stay come first, Ready ones before others. New pods fill up the count.
+        Set<PodState> replaced = Set.copyOf(update.replaced());
+        List<PodState> staying =
+                running.stream().filter(pod -> !replaced.contains(pod)).limit(count).toList();
+        List<PodState> pods = new ArrayList<>(staying);
         String hash = pods.isEmpty() ? NEW : hash(pods.getFirst());
         List<ClaimState> claims = new ArrayList<>();
         while (pods.size() < count) {
             pods.add(pod(pods.size(), hash));
             claims.addAll(claims(pods.getLast()));
         }
+        update.record(pods.subList(staying.size(), pods.size()));
         return Optional.of(
                 new PlannedWorkload(
                         id.namespace(),
                         id.name(),
                         pods,
                         claims,
-                        leaving,
-                        surges,
-                        rollingUpdate(count),
+                        running.stream().filter(pod -> !staying.contains(pod)).toList(),
+                        // Only an update that replaces every pod, while one is Ready, must start a
+                        // new pod first.
+                        staying.isEmpty()
+                                && count > 0
+                                && update.pace().maxUnavailable() == 0
+                                && update.replaced().stream().anyMatch(PodState::ready),
+                        List.of(),
                         isPassing(),
                         Optional.empty()));
     }
@@ -232,11 +247,17 @@ public final class WorkloadManifest {
     }
 
     /**
-     * Whether a running pod already matches the template, and so is not replaced. Only the images
-     * and the fields that affect placement are compared.
+     * Whether a running pod may come from the template, as far as its images and the fields that
+     * affect placement tell.
      */
     private boolean isCurrent(ClusterView view, PodState pod) {
         PodState made = pod(pod.name(), hash(pod));
+        // The controller pins each pod of a DaemonSet to its node.
+        if (id.kind().equals("DaemonSet")) {
+            return pod.needs().resources().mayComeFrom(made.needs().resources())
+                    && pod.software().mayComeFrom(made.software())
+                    && !pod.differsFrom(made.with(next -> next.constraints = pod.constraints()));
+        }
 
         // Admission may have added to the pod, so it may have more than the template.
         return pod.needs().resources().mayComeFrom(made.needs().resources())
@@ -254,45 +275,6 @@ public final class WorkloadManifest {
     private static boolean isPlacedLike(ClusterView view, PodState pod, PodState made) {
         return !pod.differsFrom(made)
                 || !pod.differsFrom(PodAdmission.withNamespaceSelector(view, made));
-    }
-
-    /** Whether a rolling update must start a new pod before it may remove an old one. */
-    private boolean surges(int count) {
-        if (id.kind().equals("DaemonSet")) {
-            Field update = spec.at("updateStrategy");
-            Field surge = update.at("rollingUpdate").at("maxSurge");
-            return !update.at("type").text().equals("OnDelete")
-                    && surge.isPresent()
-                    && share(surge, count) > 0;
-        }
-        return rollingUpdate(count).filter(pace -> pace.maxUnavailable() == 0).isPresent();
-    }
-
-    /** Rounds as {@code ResolveFenceposts} of the deployment controller does. */
-    private Optional<PlannedWorkload.RollingUpdate> rollingUpdate(int count) {
-        Field strategy = spec.at("strategy");
-        if (!isDeployment() || strategy.at("type").text().equals("Recreate")) {
-            return Optional.empty();
-        }
-        int surge = (int) Math.ceil(share(strategy.at("rollingUpdate").at("maxSurge"), count));
-        int unavailable = (int) share(strategy.at("rollingUpdate").at("maxUnavailable"), count);
-        return Optional.of(
-                new PlannedWorkload.RollingUpdate(
-                        surge, surge == 0 ? Math.max(1, unavailable) : unavailable));
-    }
-
-    /**
-     * Returns {@code maxSurge} or {@code maxUnavailable} as a number of pods, not rounded.
-     * Kubernetes rounds the first up and the second down, and defaults both to 25%.
-     */
-    private static double share(Field field, int count) {
-        String text = Objects.toString(field.value(), "25%");
-        if (!text.matches("[0-9]{1,9}%?")) {
-            throw new MalformedObjectException(field.path(), "must be a number or a percentage");
-        }
-        return text.endsWith("%")
-                ? Double.parseDouble(text.replace("%", "")) * count / 100
-                : Double.parseDouble(text);
     }
 
     private PodState pod(int index, String hash) {

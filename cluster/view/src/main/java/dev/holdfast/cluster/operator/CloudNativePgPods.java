@@ -8,9 +8,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,8 @@ final class CloudNativePgPods {
 
     private static final String NAME = "cnpg.io/cluster";
     private static final String ROLE = "cnpg.io/podRole";
+
+    private static final Pattern MAJOR = Pattern.compile("^[^@]*:([0-9]+)[^/@]*(@.*)?$");
 
     private CloudNativePgPods() {}
 
@@ -54,12 +58,34 @@ final class CloudNativePgPods {
                 running,
                 serials(running, reconciler.idleClaims(name), instances),
                 template(name, cluster.at("spec")));
+        if (reconciler.replacesPods()
+                && cluster.at("spec").at("primaryUpdateStrategy").text().equals("supervised")) {
+            reconciler.unknown(
+                    "with primaryUpdateStrategy: supervised, the update ends only when somebody promotes a standby");
+        }
+        Optional<String> wanted =
+                Optional.ofNullable(cluster.at("spec").at("imageCatalogRef").at("major").value())
+                        .map(Object::toString)
+                        .or(() -> major(cluster.at("spec").at("imageName").text()));
+        running.values().stream()
+                .flatMap(pod -> pod.software().containers().stream().limit(1))
+                .flatMap(container -> major(container.image()).stream())
+                .filter(now -> wanted.isPresent() && !wanted.get().equals(now))
+                .forEach(now ->
+                        reconciler.unknown(
+                                "the change from PostgreSQL %s to %s stops all instances, and removes the standbys"
+                                        .formatted(now, wanted.orElseThrow())));
+    }
+
+    /** Returns the major version with which an image's tag begins. */
+    private static Optional<String> major(String image) {
+        return MAJOR.matcher(image).results().map(found -> found.group(1)).findFirst();
     }
 
     /**
      * Returns the serial numbers of the instances after the change. An instance whose pod is gone
      * comes back on its claim, and is the first to be removed. Then the last standbys that are
-     * Ready go. New instances count on from the highest number.
+     * Ready go. A new instance gets the lowest free number.
      *
      * @param idle the serial numbers of the claims that have no pod
      */
@@ -72,8 +98,8 @@ final class CloudNativePgPods {
                         .thenComparing(Comparator.naturalOrder()));
         TreeSet<Integer> serials =
                 new TreeSet<>(known.subList(0, Math.min(instances, known.size())));
-        while (serials.size() < instances) {
-            serials.add(serials.isEmpty() ? 1 : serials.last() + 1);
+        for (int serial = 1; serials.size() < instances; serial++) {
+            serials.add(serial);
         }
         return serials;
     }

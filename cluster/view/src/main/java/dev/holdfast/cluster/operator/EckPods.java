@@ -37,6 +37,7 @@ final class EckPods {
      * a removed one.
      */
     static void reconcile(Map<?, ?> resource, OperatorPlan reconciler) {
+        reconciler.updatesInOrder(OperatorUpdate.Order.DOWN_FIRST);
         Map<String, String> all = Map.of(PREFIX + "cluster-name", reconciler.name());
         Set<String> removed = new TreeSet<>();
         reconciler.pods(all).forEach(pod -> pod.owner().ifPresent(its -> removed.add(its.name())));

@@ -6,10 +6,16 @@ import dev.holdfast.cluster.document.Quantity;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
+import dev.holdfast.cluster.object.PodReader;
 import dev.holdfast.cluster.storage.StorageReader;
+import dev.holdfast.cluster.update.ObjectChange;
+import dev.holdfast.cluster.update.Replacement;
+import dev.holdfast.cluster.update.StoredComparison;
+import dev.holdfast.replica.DataPins;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.StatefulSetState;
@@ -26,6 +32,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +50,8 @@ final class OperatorPlan {
     private final ObjectReader reader = new ObjectReader(new StorageReader(List.of()), true);
     private final ObjectId database;
     private final ClusterView view;
+    private final ObjectChange change;
+    private final OperatorUpdate update;
     private final Set<String> owners = new LinkedHashSet<>();
     private final List<Change> changes = new ArrayList<>();
     private final List<PodState> leaving = new ArrayList<>();
@@ -49,9 +59,36 @@ final class OperatorPlan {
     private final Set<String> assumed = new LinkedHashSet<>();
     private int counted;
 
-    OperatorPlan(ObjectId database, ClusterView view) {
+    OperatorPlan(ObjectId database, StoredComparison comparison, ObjectChange change) {
         this.database = database;
-        this.view = view;
+        this.view = comparison.view();
+        this.change = change;
+        this.update = new OperatorUpdate(database, comparison);
+    }
+
+    /** What the resources change in the stored ones. */
+    ObjectChange change() {
+        return change;
+    }
+
+    /** Sets how the operator replaces pods. Without this, it waits while a member is down. */
+    void updatesInOrder(OperatorUpdate.Order order) {
+        update.inOrder(order);
+    }
+
+    /** Whether the calls of {@link #pool} so far replace a running pod. */
+    boolean replacesPods() {
+        return update.replacesPods();
+    }
+
+    /**
+     * Returns the newest pod with these labels, without what Holdfast has added to it. It shows
+     * what the operator's own configuration adds.
+     */
+    Optional<PodState> newest(Map<String, String> labels) {
+        return pods(labels).stream()
+                .max(Comparator.comparingLong(PodState::created))
+                .map(pod -> DataPins.without(view, pod));
     }
 
     /** The name of the database. */
@@ -144,6 +181,7 @@ final class OperatorPlan {
             PodTemplate template) {
         // Each pod counts as one object, plus one for each claim and for every ten volumes.
         if (changes.size()
+                        + update.size()
                         + wanted.size()
                                 * (1L
                                         + template.claims().size()
@@ -169,20 +207,124 @@ final class OperatorPlan {
                 leaving.add(pod);
             }
         });
+        if (running.size() != wanted.size() || !running.keySet().containsAll(wanted)) {
+            update.resizes();
+        }
+        boolean otherClaims =
+                change.storage() || (statefulSet != null && hasOtherClaims(statefulSet, template));
+        if (otherClaims && !running.isEmpty() && !wanted.isEmpty()) {
+            update.changesClaims();
+        }
+        if (wanted.isEmpty()) {
+            return;
+        }
+        PodState sample =
+                template.completed(
+                        pod(owner, owner.name() + "-" + wanted.iterator().next(), template));
         for (int number : wanted) {
-            PodState made = pod(owner, owner.name() + "-" + number, template);
+            String name = owner.name() + "-" + number;
+            PodState made =
+                    sample.with(pod -> {
+                        pod.name = name;
+                        pod.claims =
+                                PodReader.mounts(
+                                        Field.root(Map.of("volumes", volumes(name, template))),
+                                        name);
+                    });
             @Nullable PodState now = running.get(number);
             if (now == null) {
                 template.claims().forEach(claim -> addClaim(claim, made.name()));
                 changes.add(new Change.PodPut(made));
             } else {
-                // A running pod gets the new labels, and is recreated only if it needs another
-                // place.
-                Map<String, String> labels = new HashMap<>(now.labels());
-                labels.putAll(made.labels());
-                PodState kept = now.differsFrom(made) ? recreated(now, made) : now;
-                changes.add(new Change.PodPut(kept.with(pod -> pod.labels = labels)));
+                keepOrReplace(now, made, template, otherClaims);
             }
+        }
+    }
+
+    /**
+     * Whether a StatefulSet's claim templates differ from the wanted ones, as far as they were
+     * read.
+     */
+    private static boolean hasOtherClaims(StatefulSetState stored, PodTemplate template) {
+        return stored.claims().stream()
+                .filter(claim -> !claim.deleted() && claim.request().size() > 0)
+                .anyMatch(claim ->
+                        template.claims().stream()
+                                .noneMatch(wanted ->
+                                        wanted.name()
+                                                        .apply(StatefulSetState.POD)
+                                                        .equals(claim.name())
+                                                && (!wanted.size().isPresent()
+                                                        || Quantity.amount(wanted.size())
+                                                                == claim.request().size())
+                                                && wanted.storageClass()
+                                                        .nonEmptyText()
+                                                        .equals(claim.storageClass())));
+    }
+
+    /** Records what becomes of a running member. It gets the new labels in any case. */
+    private void keepOrReplace(
+            PodState now, PodState made, PodTemplate template, boolean otherClaims) {
+        Set<String> has = claimsOf(now);
+        boolean otherMounts =
+                has.size() < made.claims().size()
+                        || (change.storage() && !has.equals(claimsOf(made)));
+        if (otherMounts) {
+            update.changesClaims();
+            template.claims().forEach(claim -> addClaim(claim, made.name()));
+            has.stream()
+                    .filter(claim -> !claimsOf(made).contains(claim))
+                    .forEach(claim ->
+                            unknown(
+                                    "%s would no longer have its data in PVC %s"
+                                            .formatted(now.key(), claim)));
+        }
+        if (change.storage() && !update.stopsAll()) {
+            template.claims().forEach(claim -> checkSize(claim, made.name()));
+        }
+        Map<String, String> labels = new HashMap<>(now.labels());
+        labels.putAll(made.labels());
+        PodState kept = now.with(pod -> pod.labels = labels);
+        PodState next =
+                recreated(kept, made)
+                        .with(pod -> pod.claims = otherMounts ? made.claims() : now.claims());
+        update.add(
+                now,
+                otherMounts || (otherClaims && update.stopsAll())
+                        ? Replacement.CERTAIN
+                        : change.pods().given(now.differsFrom(made)),
+                kept,
+                next);
+    }
+
+    private static Set<String> claimsOf(PodState pod) {
+        return pod.claims().stream()
+                .map(PodState.Mount::claim)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /**
+     * An operator passes a new size on to its members' claims, and the API server may refuse it.
+     */
+    private void checkSize(PodTemplate.Claim claim, String pod) {
+        @Nullable ClaimState stored = view.claim(database.namespace(), claim.name().apply(pod));
+        long size = Quantity.amount(claim.size());
+        if (stored == null || size == 0 || stored.request().size() == 0) {
+            return;
+        }
+        if (size < stored.request().size()) {
+            unknown(
+                    "PVC %s cannot shrink, so the operator may refuse the change or stop at it"
+                            .formatted(stored.key()));
+        } else if (size > stored.request().size()
+                && !view.listed().has(ListedFact.ClassTermsUnread.class)) {
+            stored.storageClass()
+                    .map(view::storageClass)
+                    .filter(its -> !its.terms().expands())
+                    .ifPresent(its ->
+                            unknown(
+                                    "PVC %s cannot grow, because StorageClass %s lacks allowVolumeExpansion"
+                                            .formatted(stored.key(), its.name())));
         }
     }
 
@@ -232,11 +374,8 @@ final class OperatorPlan {
                                         Quantity.amount(claim.size()), false, false))));
     }
 
-    /**
-     * Builds a pod as plain maps, and reads it like a real one. A claim replaces the template's
-     * volume of the same name.
-     */
-    private PodState pod(PodState.Owner owner, String name, PodTemplate template) {
+    /** Returns a pod's volumes. A claim replaces the template's volume of the same name. */
+    private static List<Object> volumes(String name, PodTemplate template) {
         List<Object> volumes = new ArrayList<>();
         for (Field volume : template.spec().at("volumes").items()) {
             String called = volume.at("name").text();
@@ -248,8 +387,13 @@ final class OperatorPlan {
             Object source = Map.of("claimName", claim.name().apply(name));
             volumes.add(Map.of("name", claim.volume(), "persistentVolumeClaim", source));
         }
+        return volumes;
+    }
+
+    /** Builds a pod as plain maps, and reads it like a real one. */
+    private PodState pod(PodState.Owner owner, String name, PodTemplate template) {
         Map<Object, Object> spec = PodTemplate.fields(template.spec());
-        spec.put("volumes", volumes);
+        spec.put("volumes", volumes(name, template));
         Object controller = Map.of("kind", owner.kind(), "name", owner.name(), "controller", true);
         Object metadata =
                 Map.of(
@@ -278,7 +422,9 @@ final class OperatorPlan {
         return leaving;
     }
 
+    /** Returns the result, and records the update of the running pods in the comparison. */
     Rollout rollout() {
+        changes.addAll(update.finish());
         return new Rollout(
                 database.namespace(),
                 database.name(),

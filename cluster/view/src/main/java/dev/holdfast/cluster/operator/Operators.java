@@ -1,13 +1,17 @@
 package dev.holdfast.cluster.operator;
 
+import dev.holdfast.cluster.document.Field;
 import dev.holdfast.cluster.document.MalformedObjectException;
 import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.cluster.update.ObjectChange;
+import dev.holdfast.cluster.update.Replacement;
+import dev.holdfast.cluster.update.StoredComparison;
 import dev.holdfast.policy.document.ValuePath;
-import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.manifest.Rollout;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Lets a plan, Holdfast's dry run of applying manifests, judge the resources of CloudNativePG,
@@ -21,6 +25,13 @@ public final class Operators {
      * own, because they are made before the plan counts its steps.
      */
     public static final int MOST_OBJECTS = 10_000;
+
+    private static final Map<String, String> PAUSES =
+            Map.of(
+                    "cnpg.io/reconciliationLoop", "disabled",
+                    "cnpg.io/reconcilePodSpec", "disabled",
+                    "strimzi.io/pause-reconciliation", "true",
+                    "eck.k8s.elastic.co/managed", "false");
 
     private Operators() {}
 
@@ -59,14 +70,19 @@ public final class Operators {
      * @param database from {@link #databaseOf}
      * @param applied its resources that are taken as applied
      * @param present the resources of the cluster, as far as they were read
+     * @param comparison gets the update of its running pods
      * @throws MalformedObjectException when a field is wrong
      */
     public static Rollout rollout(
             ObjectId database,
             Map<ObjectId, Map<?, ?>> applied,
             Map<ObjectId, Map<?, ?>> present,
-            ClusterView view) {
-        OperatorPlan reconciler = new OperatorPlan(database, view);
+            StoredComparison comparison) {
+        ObjectChange change =
+                applied.entrySet().stream()
+                        .map(each -> comparison.of(each.getKey(), each.getValue()))
+                        .reduce(ObjectChange.NONE, ObjectChange::and);
+        OperatorPlan reconciler = new OperatorPlan(database, comparison, change);
         Map<?, ?> resource = applied.getOrDefault(database, Map.of());
         switch (database.type()) {
             case CloudNativePgPods.CLUSTER -> CloudNativePgPods.reconcile(resource, reconciler);
@@ -76,9 +92,35 @@ public final class Operators {
                     PrometheusPods.reconcilePrometheus(resource, reconciler);
             case PrometheusPods.ALERTMANAGER ->
                     PrometheusPods.reconcileAlertmanager(resource, reconciler);
-            default -> new StrimziPods(database, applied, present, reconciler).reconcile();
+            default ->
+                    new StrimziPods(
+                                    database,
+                                    applied,
+                                    comparison
+                                            .stored(database)
+                                            .orElse(present.getOrDefault(database, Map.of())),
+                                    reconciler)
+                            .reconcile();
+        }
+        if (change.pods() != Replacement.NONE) {
+            Stream.concat(Stream.of(resource), comparison.stored(database).stream())
+                    .flatMap(Operators::pause)
+                    .forEach(key ->
+                            reconciler.unknown(
+                                    "the annotation "
+                                            + key
+                                            + " keeps the operator from changing its pods"));
         }
         return reconciler.rollout();
+    }
+
+    /** Returns the annotations by which somebody has stopped the operator for a resource. */
+    private static Stream<String> pause(Map<?, ?> resource) {
+        Field annotations = Field.root(resource).at("metadata").at("annotations");
+        return PAUSES.entrySet().stream()
+                .filter(each -> each.getValue().equals(annotations.at(each.getKey()).value()))
+                .map(Map.Entry::getKey)
+                .sorted();
     }
 
     /** Returns the error for resources that make more than {@link #MOST_OBJECTS}. */

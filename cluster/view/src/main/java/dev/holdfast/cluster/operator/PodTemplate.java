@@ -1,11 +1,14 @@
 package dev.holdfast.cluster.operator;
 
 import dev.holdfast.cluster.document.Field;
+import dev.holdfast.view.PodState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Builds the pod that an operator would make from its custom resource: the labels, the spec and the
@@ -20,6 +23,7 @@ final class PodTemplate {
     private final Map<String, String> annotations = new LinkedHashMap<>();
     private final Map<Object, Object> spec = new LinkedHashMap<>();
     private final List<Claim> claims = new ArrayList<>();
+    private UnaryOperator<PodState> completion = UnaryOperator.identity();
 
     /**
      * A claim that each pod gets.
@@ -79,6 +83,28 @@ final class PodTemplate {
     /** The pod's spec, without the volumes of its claims. */
     Field spec() {
         return new Field(spec, null, "the pod's spec");
+    }
+
+    /** Adds to each pod what the operator's configuration adds, as a running pod shows it. */
+    void completeBy(UnaryOperator<PodState> change) {
+        completion = change;
+    }
+
+    PodState completed(PodState pod) {
+        return completion.apply(pod);
+    }
+
+    /** Returns the requests of a running pod's container, as a manifest has them. */
+    static Optional<Map<String, String>> requestsOf(PodState pod, String container) {
+        return pod.needs().resources().containers().stream()
+                .filter(its -> its.name().equals(container))
+                .findFirst()
+                .map(its ->
+                        its.requests().entrySet().stream()
+                                .collect(
+                                        Collectors.toMap(
+                                                Map.Entry::getKey,
+                                                amount -> amount.getValue() + "m")));
     }
 
     /** Copies fields of the resource that have the same name in a pod's spec. */

@@ -26,9 +26,11 @@ final class PrometheusPods {
     private static final String NAME = "operator.prometheus.io/name";
     private static final String SHARD = "operator.prometheus.io/shard";
 
-    /** The defaults of the operator's flags. */
-    private static final Object RELOADER_RESOURCES =
-            Map.of("requests", Map.of("cpu", "10m", "memory", "50Mi"));
+    private static final String RELOADER = "config-reloader";
+
+    /** The defaults of the operator's flags. Its running pods show the real values. */
+    private static final Map<String, String> RELOADER_REQUESTS =
+            Map.of("cpu", "10m", "memory", "50Mi");
 
     private PrometheusPods() {}
 
@@ -53,7 +55,7 @@ final class PrometheusPods {
             PodTemplate pod =
                     template(
                             "prometheus",
-                            plan.name(),
+                            plan,
                             spec,
                             labels,
                             PodTemplate.fields(spec.at("resources")));
@@ -83,7 +85,7 @@ final class PrometheusPods {
                 plan.count(spec.at("replicas"), 1),
                 template(
                         "alertmanager",
-                        plan.name(),
+                        plan,
                         spec,
                         selectorLabels("alertmanager", plan.name()),
                         resources));
@@ -91,6 +93,7 @@ final class PrometheusPods {
 
     private static Field spec(Map<?, ?> resource, OperatorPlan plan) {
         Field spec = Field.root(resource).at("spec");
+        plan.updatesInOrder(OperatorUpdate.Order.AS_STATEFUL_SET);
         if (spec.at("paused").flag()) {
             plan.unknown("spec.paused keeps the operator from changing its pods");
         }
@@ -112,10 +115,11 @@ final class PrometheusPods {
 
     private static PodTemplate template(
             String program,
-            String name,
+            OperatorPlan plan,
             Field spec,
             Map<String, String> labels,
             Map<Object, Object> resources) {
+        String name = plan.name();
         PodTemplate pod = new PodTemplate();
         pod.labels().putAll(spec.at("podMetadata").at("labels").texts());
         pod.labels().putAll(labels);
@@ -136,6 +140,9 @@ final class PrometheusPods {
         pod.set(
                 containers(
                         spec,
+                        plan.newest(Map.of(program, name))
+                                .flatMap(running -> PodTemplate.requestsOf(running, RELOADER))
+                                .orElse(RELOADER_REQUESTS),
                         Map.of(
                                 "name",
                                 program,
@@ -161,12 +168,14 @@ final class PrometheusPods {
     }
 
     /** An item of {@code spec.containers} changes the operator's container of its name. */
-    private static List<Object> containers(Field spec, Map<Object, Object> main) {
+    private static List<Object> containers(
+            Field spec, Map<String, String> ofReloader, Map<Object, Object> main) {
         Map<Object, Map<Object, Object>> byName = new LinkedHashMap<>();
         byName.put(main.get("name"), new HashMap<>(main));
         byName.put(
-                "config-reloader",
-                new HashMap<>(Map.of("name", "config-reloader", "resources", RELOADER_RESOURCES)));
+                RELOADER,
+                new HashMap<>(
+                        Map.of("name", RELOADER, "resources", Map.of("requests", ofReloader))));
         if (spec.at("thanos").isPresent()) {
             byName.put(
                     "thanos-sidecar",

@@ -73,12 +73,12 @@ final class StrimziPods {
     StrimziPods(
             ObjectId kafka,
             Map<ObjectId, Map<?, ?>> applied,
-            Map<ObjectId, Map<?, ?>> present,
+            Map<?, ?> stored,
             OperatorPlan reconciler) {
         this.reconciler = reconciler;
         this.name = kafka.name();
         this.kafkaApplied = applied.containsKey(kafka);
-        this.specNow = Field.root(present.getOrDefault(kafka, Map.of())).at("spec");
+        this.specNow = Field.root(stored).at("spec");
         this.spec =
                 kafkaApplied
                         ? Field.root(applied.getOrDefault(kafka, Map.of())).at("spec")
@@ -113,6 +113,7 @@ final class StrimziPods {
      * members, also those of pools that are not in the files.
      */
     void reconcile() {
+        reconciler.updatesInOrder(OperatorUpdate.Order.DOWN_FIRST);
         reconciler.include(nodes);
         reconciler.include(reconciler.pods(selector("zookeeper")));
         if (!spec.isPresent()) {

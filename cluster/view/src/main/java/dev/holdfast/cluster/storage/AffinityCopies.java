@@ -5,7 +5,7 @@ import dev.holdfast.view.Copies;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.rules.NamedPlaces;
 import dev.holdfast.view.rules.NamedPlaces.Kind;
-import java.util.Set;
+import dev.holdfast.view.storage.CloudDisks;
 
 /**
  * Tells where a volume's data is when no storage system lists its copies, so that only the
@@ -14,28 +14,6 @@ import java.util.Set;
  * one node or in one zone. Otherwise the place is unknown, with a reason for the user.
  */
 public final class AffinityCopies {
-
-    /**
-     * The drivers whose disks have a copy in each zone that the affinity names: regional and
-     * zone-redundant disks.
-     */
-    private static final Set<String> REPLICATING =
-            Set.of(
-                    "pd.csi.storage.gke.io",
-                    "gcePersistentDisk",
-                    "disk.csi.azure.com",
-                    "disk2.csi.azure.com",
-                    "azureDisk");
-
-    /**
-     * The drivers of clouds whose disks name one data centre, and call it a region or a location.
-     */
-    private static final Set<String> ONE_DATA_CENTRE =
-            Set.of(
-                    "csi.hetzner.cloud",
-                    "dobs.csi.digitalocean.com",
-                    "linodebs.csi.linode.com",
-                    "block.csi.vultr.com");
 
     private AffinityCopies() {}
 
@@ -47,8 +25,9 @@ public final class AffinityCopies {
         // some node in it; the zones of a replicating disk; or one data centre.
         if (places.isOne(Kind.Nodes)
                 || (places.isOne(Kind.Zones) && !VolumeState.isOnANode(driver))
-                || (places.kind() == Kind.Zones && REPLICATING.contains(driver))
-                || (ONE_DATA_CENTRE.contains(driver) && volume.affinity().terms().size() == 1)) {
+                || (places.kind() == Kind.Zones && CloudDisks.replicates(driver))
+                || (CloudDisks.dataCentreLabel(driver).isPresent()
+                        && volume.affinity().terms().size() == 1)) {
             return new Copies.FromAffinity();
         }
         // In both results, false says that no storage system is known to keep copies on nodes.

@@ -10,6 +10,7 @@ import dev.holdfast.presets.facts.UnreadByPod;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.Preset.PresetRole;
 import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.presets.format.SettingSource;
 import dev.holdfast.presets.recognition.DatabaseSettings;
 import dev.holdfast.presets.recognition.DatabaseSettings.Trace;
 import dev.holdfast.presets.recognition.PolicyTree;
@@ -26,8 +27,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A preset describes the databases of an operator or a chart in general, for example that a Kafka
@@ -190,7 +193,9 @@ final class PresetPolicy {
         OtherSizes.quorums(filled.role(), size, atSize)
                 .ifPresent(byFactor -> quorumsAtOtherSizes.put(name, byFactor));
         // A role that still has one copy with two more members gains nothing from a scale-up.
-        if (hasOneCopy(filled.role()) && hasOneCopy(atSize.apply(size + 2))) {
+        if (hasOneCopy(filled.role())
+                && hasOneCopy(atSize.apply(size + 2))
+                && !isFactorOfMembers(template.role)) {
             unreplicatedRoles.add(name);
             unreplicatedPods.addAll(count.pods());
         }
@@ -217,6 +222,27 @@ final class PresetPolicy {
         return role.get("replication") instanceof Map<?, ?> replication
                 && String.valueOf(replication.get("factor")).equals("1")
                 && !"Any".equals(replication.get("by"));
+    }
+
+    /**
+     * Whether a role has a copy on each member, and its factor is read only to learn how many
+     * members there should be, as from {@code spec.instances}.
+     */
+    private static boolean isFactorOfMembers(PresetRole role) {
+        Function<Map<String, Object>, Stream<String>> factor =
+                fields ->
+                        fields.get("replication") instanceof Map<?, ?> its
+                                        && its.containsKey("factor")
+                                ? Stream.of(String.valueOf(its.get("factor")))
+                                : Stream.empty();
+        return factor.apply(role.role()).anyMatch("<members>"::equals)
+                && role.read().stream()
+                        .flatMap(reading ->
+                                Stream.concat(
+                                        Stream.of(reading.otherwise()),
+                                        reading.from().stream().map(SettingSource::role)))
+                        .flatMap(factor)
+                        .allMatch("<value>"::equals);
     }
 
     /**

@@ -1,11 +1,16 @@
 package dev.holdfast.dryrun.drain;
 
 import dev.holdfast.eviction.DisruptionBudget.Count;
+import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.reason.BudgetRemedy;
+import dev.holdfast.reason.Reason;
+import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.status.Wording;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One way in which a PodDisruptionBudget would delay or block the eviction of some pods, with what
@@ -20,7 +25,8 @@ import java.util.Optional;
  *     conditions
  * @param stuck whether the pods must go one after the other, and the first cannot run on another
  *     node
- * @param insteadOfEdit what to do if an operator owns the budget, and would undo an edit
+ * @param insteadOfEdit what to do if the database needs the budget, or an operator would undo an
+ *     edit
  */
 public record BudgetHold(
         Kind kind,
@@ -55,6 +61,34 @@ public record BudgetHold(
     public boolean ends() {
         return operator.map(outlook -> outlook.unless().isEmpty() || isOnDeadNode())
                 .orElse(kind == Kind.IN_TURN && !stuck);
+    }
+
+    /** Returns whether a drain would retry for ever, unless somebody changes something. */
+    public boolean isEndless() {
+        return !ends()
+                && (operator.isPresent()
+                        ? !remedy().mayEndByItself()
+                        : kind != Kind.SPENT && kind != Kind.UNREADY);
+    }
+
+    /**
+     * Returns an answer about a drain as a refusal, with one more reason for each hold that never
+     * ends.
+     */
+    static EvictionAnswer refusing(EvictionAnswer answer, List<BudgetHold> holds) {
+        List<Reason> reasons =
+                holds.stream()
+                        .filter(BudgetHold::isEndless)
+                        .map(hold ->
+                                Reason.of(ReasonCode.BUDGET, hold.text(), List.of(hold.remedy())))
+                        .toList();
+        return reasons.isEmpty()
+                ? answer
+                : new EvictionAnswer(
+                        EvictionResult.REFUSED,
+                        Stream.concat(answer.reasons().stream(), reasons.stream()).toList(),
+                        answer.outages(),
+                        answer.losses());
     }
 
     /**

@@ -6,13 +6,18 @@ import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.eviction.DisruptionBudget.Count;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.members.DrainedPods;
+import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.facts.LiveMigration;
 import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.reason.BudgetRemedy;
 import dev.holdfast.reason.Remedy;
+import dev.holdfast.status.Survival;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -32,9 +37,11 @@ public final class BudgetHolds {
     private final DisruptionBudgets budgets;
     private final OperatorBudgets operators;
     private final PresetResources resources;
+    private final Instant now;
 
     BudgetHolds(Situation situation, Databases databases) {
         this.resources = situation.resources();
+        this.now = situation.now();
         this.view = databases.view();
         this.budgets = situation.budgets();
         this.operators = new OperatorBudgets(databases);
@@ -152,7 +159,7 @@ public final class BudgetHolds {
         if (all.size() == 1 && counted.size() <= count.allowed()) {
             return Optional.empty();
         }
-        Kind kind = all.size() > 1 ? Kind.SEVERAL : kind(count, counted);
+        Kind kind = all.size() > 1 ? Kind.SEVERAL : kind(budget, count, counted);
         Optional<OperatorBudgets.Rule> rule =
                 operators.rule(counted.getFirst(), budget).filter(_ -> all.size() == 1);
         if (kind == Kind.IN_TURN
@@ -173,19 +180,73 @@ public final class BudgetHolds {
                                                 it, counted.getFirst(), nodes::contains, waits)),
                         kind == Kind.IN_TURN
                                 && counted.stream().filter(waits).count() >= count.allowed(),
-                        rule.isEmpty() && counted.stream().noneMatch(budget::isOfOperator)
-                                ? Optional.empty()
-                                : Optional.of(
-                                        operators.insteadOfEdit(counted.getFirst(), budget))));
+                        insteadOfEdit(
+                                budget,
+                                kind,
+                                counted,
+                                rule.isPresent()
+                                        || counted.stream().anyMatch(budget::isOfOperator))));
     }
 
-    private static Kind kind(Count count, List<PodState> held) {
+    private Kind kind(DisruptionBudget budget, Count count, List<PodState> held) {
         if (count.allowed() > 0) {
             return Kind.IN_TURN;
         }
         if (held.stream().noneMatch(PodState::ready)) {
             return Kind.UNREADY;
         }
-        return count.mayBeDown() == 0 ? Kind.NEVER : Kind.SPENT;
+        return count.mayBeDown() == 0 && !awaitsMorePods(budget, count, held.getFirst())
+                ? Kind.NEVER
+                : Kind.SPENT;
+    }
+
+    /**
+     * Whether a budget with a fixed {@code minAvailable} will count more pods. One may be missing,
+     * or may lack the label of its role until it runs. A budget for the primary keeps one pod in
+     * any case.
+     */
+    private boolean awaitsMorePods(DisruptionBudget budget, Count count, PodState pod) {
+        if (budget.minAvailable().filter(limit -> !limit.percent()).isEmpty()
+                || operators.rule(pod, budget).isPresent()) {
+            return false;
+        }
+        Optional<StatefulSetState> set =
+                StatefulSetState.of(view, pod).filter(its -> budget.selects(its.template()));
+        if (set.isPresent()) {
+            return set.get().replicas() > count.desired();
+        }
+        long uncounted =
+                view.policiesOf(pod).stream()
+                        .flatMap(policy ->
+                                policy.rolesOf(pod).stream()
+                                        .flatMap(
+                                                role -> Survival.down(view, policy, role).stream()))
+                        .distinct()
+                        .filter(name ->
+                                Optional.ofNullable(view.pod(pod.namespace(), name))
+                                        .filter(budget::selects)
+                                        .isEmpty())
+                        .count();
+        boolean ofPrimary =
+                budget.selector().keys().stream()
+                        .map(pod.labels()::get)
+                        .anyMatch(role -> "primary".equals(role) || "master".equals(role));
+        return !ofPrimary && count.expected() + uncounted > count.desired();
+    }
+
+    /** Returns the advice for a budget that must not simply be loosened. */
+    private Optional<Remedy> insteadOfEdit(
+            DisruptionBudget budget, Kind kind, List<PodState> held, boolean ofOperator) {
+        List<PodState> members =
+                held.stream().filter(pod -> !view.policiesOf(pod).isEmpty()).toList();
+        // Without an enforced policy, only the budget keeps a drain from stopping the database.
+        if (kind != Kind.UNREADY
+                && !members.isEmpty()
+                && !Eviction.inDrain(view, members, now).allowed()) {
+            return Optional.of(new BudgetRemedy.KeepBudget(budget.key()));
+        }
+        return Optional.of(budget)
+                .filter(_ -> ofOperator)
+                .map(_ -> operators.insteadOfEdit(held.getFirst(), budget));
     }
 }

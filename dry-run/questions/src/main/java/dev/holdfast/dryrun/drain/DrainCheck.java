@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param stranded the members that would find no other node, as {@code namespace/name}; absent for
  *     a pod, or if this was not checked. They do not change the answer, because the data is safe
  *     without them
- * @param budgets the PodDisruptionBudgets that would hold up the evictions. They do not change the
- *     answer either
+ * @param budgets the PodDisruptionBudgets that would hold up the evictions. For nodes, one that
+ *     would do so for ever is among the reasons of the answer
  * @param notes what to know besides: assumptions, and which pods a node has
  * @param findings the warnings about the policies that were used
  * @param evidence how well Holdfast knows what the databases need, for the least known of them:
@@ -196,6 +196,7 @@ public record DrainCheck(
                         Optional.empty(),
                         new BudgetHolds(situation, databases).of(List.of(pod)),
                         Stream.of(
+                                        KeptNodes.note(view, pod, situation.now()).stream(),
                                         databases.assumed(pod).stream(),
                                         DataVolume.assumptions(view, List.of(pod)).stream(),
                                         unreadBudgets(situation).stream())
@@ -297,11 +298,12 @@ public record DrainCheck(
 
     /**
      * Returns the budgets to warn about. A budget that an operator removes after a cordon is no
-     * obstacle to a drain, but is to a single eviction.
+     * obstacle to a drain, but is to a single eviction. One that refuses a drain is a reason.
      */
     List<BudgetHold> inTheWay() {
         return budgets.stream()
-                .filter(hold -> subject.kind() == Kind.POD || !hold.isLifted())
+                .filter(hold ->
+                        subject.kind() == Kind.POD || !(hold.isLifted() || hold.isEndless()))
                 .toList();
     }
 

@@ -152,6 +152,8 @@ public record MembersInTurn(
                                         databases.getOrDefault(view.policiesOf(pod), List.of(pod)),
                                         now)
                                 .allowed());
+        // A primary's budget opens only once its standby runs elsewhere.
+        order = order.thenComparing(pod -> !situation.budgets().allow(view, List.of(pod)));
         for (PodState pod :
                 members.stream().filter(member -> comesBack(view, member)).sorted(order).toList()) {
             EvictionAnswer answer = Eviction.of(view, pod, now);

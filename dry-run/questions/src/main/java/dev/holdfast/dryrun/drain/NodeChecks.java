@@ -146,6 +146,7 @@ final class NodeChecks {
                                     : "these nodes may be drained one after the other.")
                             + " Its --dry-run also checks PDBs and free capacity.");
         }
+        List<BudgetHold> budgets = found.budgets();
         EvictionAnswer answer =
                 found.verdict()
                         .answer()
@@ -157,9 +158,9 @@ final class NodeChecks {
                         new DrainCheck.Subject(
                                 replace ? DrainCheck.Kind.REPLACED_NODE : DrainCheck.Kind.NODE,
                                 nodes),
-                        answer,
+                        BudgetHold.refusing(answer, budgets),
                         stranded(nodes, members, places),
-                        found.budgets(),
+                        budgets,
                         notes,
                         findings);
         return evidence.of(check.with(found.replacedCopies()), members, stopped);
@@ -212,6 +213,10 @@ final class NodeChecks {
                 }
             }
         }
+        members.stream()
+                .flatMap(pod -> KeptNodes.note(view, pod, situation.now()).stream())
+                .findFirst()
+                .ifPresent(notes::add);
         unplaced.ifPresent(notes::add);
         DrainCheck.unreadBudgets(situation).ifPresent(notes::add);
         return notes.stream().distinct().toList();

@@ -220,9 +220,13 @@ public final class StorageBudgets {
                                     ? volume.obstacle()
                                             .<Remedy>map(why -> why)
                                             .orElse(new Remedy.WaitForCopies(List.of(claim)))
-                                    : new Remedy.InWords(
-                                            "detach the volume of %s in %s"
-                                                    .formatted(claim, volume.listed().system()))));
+                                    : isLeft(volume.volume(), node)
+                                            ? new BudgetRemedy.AwaitDetach(claim)
+                                            : new Remedy.InWords(
+                                                    "detach the volume of %s in %s"
+                                                            .formatted(
+                                                                    claim,
+                                                                    volume.listed().system()))));
         }
         return users.stream()
                 .filter(PodState::belongsToNode)
@@ -232,6 +236,17 @@ public final class StorageBudgets {
                                 "%s stays attached to %s, because a drain leaves %s running"
                                         .formatted(claim, node, user.key()),
                                 new Remedy.InWords("keep " + user.key() + " off that node first")));
+    }
+
+    /**
+     * Whether the volume's pod has just left the node: it starts elsewhere, or its VolumeAttachment
+     * is left.
+     */
+    private boolean isLeft(VolumeState volume, String node) {
+        return !view.usersOf(volume.name()).isEmpty()
+                || view.listed()
+                        .about(ListedFact.Attachment.class, volume.name())
+                        .anyMatch(each -> each.node().equals(node));
     }
 
     /** Whether a VolumeAttachment holds the volume on the node, or a pod that was not read may. */
@@ -334,11 +349,11 @@ public final class StorageBudgets {
                 && view.usersOf(volume.volume().name()).stream()
                         .anyMatch(pod -> !view.policiesOf(pod).isEmpty())) {
             return new Remedy.InWords(
-                    "add a node that can take the member and the copy of volume %s without making a goal worse, usually in the same zone; the copy then follows its pod"
+                    "add a node that can take the member and the copy of volume %s without making a goal worse, usually in the same zone; the copy then follows its pod. Or, if the member may be down until its node is back, set Longhorn's node-drain-policy to allow-if-replica-is-stopped"
                             .formatted(volume.claim()));
         }
         return volume.listed().traits().pinned()
-                ? new Remedy.MoveVolume(volume.subject())
+                ? new StorageRemedy.Unpin(volume.subject(), volume.listed().system())
                 : new Remedy.InWords("give volume " + volume.claim() + " a copy on another node");
     }
 }

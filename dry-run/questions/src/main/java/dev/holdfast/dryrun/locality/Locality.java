@@ -1,7 +1,10 @@
 package dev.holdfast.dryrun.locality;
 
+import dev.holdfast.eviction.EvictionResult;
+import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.eviction.volume.VolumeRepair;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.ShellCommand;
 import dev.holdfast.replica.CopyPlaces;
@@ -24,6 +27,8 @@ import java.util.ListIterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,6 +101,7 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
      */
     public static Locality of(
             ClusterView view,
+            Supplier<Databases> judged,
             Predicate<String> shown,
             Predicate<PodState> restarts,
             int examined,
@@ -127,7 +133,12 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
                 Comparator.comparing((OfPod one) -> one.place.isAway() ? Place.remote : one.place)
                         .thenComparing(one -> one.pod.key()));
         List<OfPod> all =
-                takeRestarts(view, rest.subList(0, Math.min(examined, rest.size())), restarts, now);
+                takeRestarts(
+                        view,
+                        judged,
+                        rest.subList(0, Math.min(examined, rest.size())),
+                        restarts,
+                        now);
         all.addAll(rest);
         return new Locality(
                 List.copyOf(all),
@@ -145,7 +156,11 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
      * for the others why it does not.
      */
     private static List<OfPod> takeRestarts(
-            ClusterView view, List<OfPod> rest, Predicate<PodState> restarts, Instant now) {
+            ClusterView view,
+            Supplier<Databases> judged,
+            List<OfPod> rest,
+            Predicate<PodState> restarts,
+            Instant now) {
         List<OfPod> taken = new ArrayList<>();
         ClusterView after = view;
         int tries = MAX_PODS_TIMES_NODES / Math.max(100, view.nodeCount());
@@ -155,7 +170,9 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
                 OfPod one = each.next();
                 if (one.place.isAway()) {
                     tries--;
-                    WayHome way = WayHome.of(after, one.pod, now);
+                    WayHome way =
+                            withoutUnsafePartner(
+                                    WayHome.of(after, one.pod, now), one.pod, judged, now);
                     OfPod tried =
                             new OfPod(
                                     one.pod,
@@ -244,5 +261,31 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
                                 WellKnown.LOCALITY + "=" + WellKnown.PREFERRED,
                                 Kubectl.FIELD_MANAGER))
                 .toList();
+    }
+
+    /**
+     * A preset may know that two members must not stop together. Of other workloads, only the user
+     * knows.
+     */
+    private static WayHome withoutUnsafePartner(
+            WayHome way, PodState pod, Supplier<Databases> judged, Instant now) {
+        if (!(way instanceof WayHome.NoBetterNode(var causes, var partner)) || partner.isEmpty()) {
+            return way;
+        }
+        Databases databases = judged.get();
+        ClusterView view = databases.view();
+        List<PodState> both =
+                Stream.of(pod.name(), partner.get())
+                        .flatMap(name -> Stream.ofNullable(view.pod(pod.namespace(), name)))
+                        .toList();
+        boolean known =
+                both.stream()
+                        .flatMap(one -> view.policiesOf(one).stream())
+                        .flatMap(policy ->
+                                Stream.ofNullable(databases.known().get(policy.policy().key())))
+                        .anyMatch(database -> database.origin() != Databases.Origin.GENERAL);
+        return known && Eviction.together(view, both, now).result() == EvictionResult.REFUSED
+                ? new WayHome.NoBetterNode(causes, Optional.empty())
+                : way;
     }
 }

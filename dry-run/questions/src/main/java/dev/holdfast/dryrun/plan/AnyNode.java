@@ -2,11 +2,23 @@ package dev.holdfast.dryrun.plan;
 
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Obstacle;
+import dev.holdfast.policy.Domain;
+import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Checks that a plan's yes does not depend on luck. If a policy only warns, kube-scheduler may put
@@ -60,11 +72,15 @@ final class AnyNode {
                                         .filter(one -> one.kind() != Obstacle.Kind.Full)
                                         .isEmpty())
                         .toList();
-        if (copies.hasChoices() && members.size() == 1 && plan.scope().lost().isEmpty()) {
-            nodes =
-                    new WorstCopies(copies)
-                            .distinctNodes(view, view.policy(policy).orElseThrow(), nodes, 1);
-        }
+        PolicyMembers own = view.policy(policy).orElseThrow();
+        nodes =
+                new WorstCopies(copies)
+                        .distinctNodes(
+                                view,
+                                own,
+                                nodes,
+                                1,
+                                differences(view, own, room, members.subList(1, members.size())));
         for (NodeState node : nodes) {
             // To try the places of copies takes a look at every node.
             tried += copies.hasChoices() ? 1 + view.nodeCount() / 100 : 1;
@@ -78,5 +94,52 @@ final class AnyNode {
             }
         }
         return !nodes.isEmpty();
+    }
+
+    /** Whether it has stopped because there are too many combinations. */
+    boolean gaveUp() {
+        return tried > MAX_TRIES || !plan.stepLimit().hasPlenty();
+    }
+
+    /**
+     * Returns what tells two nodes apart besides their domains: a member that runs there, their
+     * loss, and what they mean to the pods that are still to be placed.
+     */
+    private Function<NodeState, Object> differences(
+            ClusterView view, PolicyMembers own, NodeFit room, List<PodState> later) {
+        Set<String> occupied = PodState.nodesOf(own.members());
+        Set<String> keys = new TreeSet<>();
+        for (PodState pod : own.members()) {
+            pod.needs().spread().forEach(spread -> keys.add(spread.topologyKey()));
+            Stream.concat(pod.needs().antiAffinity().stream(), pod.needs().affinity().stream())
+                    .forEach(term -> keys.add(term.topologyKey()));
+        }
+        keys.remove(Domain.NODE.key());
+        Map<String, List<Object>> marks = new HashMap<>();
+        for (NodeState node : view.nodes()) {
+            List<Object> its =
+                    new ArrayList<>(
+                            List.of(
+                                    occupied.contains(node.name()) ? node.name() : "",
+                                    plan.scope().lost().contains(node)));
+            keys.forEach(key -> its.add(node.labels().getOrDefault(key, "")));
+            marks.put(node.name(), its);
+        }
+        Set<Object> seen = new HashSet<>();
+        for (PodState pod : later) {
+            if (seen.add(
+                    List.of(
+                            pod.needs(),
+                            pod.constraints(),
+                            pod.labels(),
+                            UsableNodes.volumeAffinities(view, pod)))) {
+                plan.stepLimit().countNodeTests(view, pod, view.nodeCount());
+                view.nodes()
+                        .forEach(node ->
+                                Objects.requireNonNull(marks.get(node.name()))
+                                        .add(room.obstacle(pod, node).map(Obstacle::kind)));
+            }
+        }
+        return node -> marks.getOrDefault(node.name(), List.of());
     }
 }

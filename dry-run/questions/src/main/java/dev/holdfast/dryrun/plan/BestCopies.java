@@ -1,5 +1,6 @@
 package dev.holdfast.dryrun.plan;
 
+import dev.holdfast.fit.NodeFit;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
@@ -52,6 +53,7 @@ record BestCopies(PlannedCopies copies) {
                             after,
                             copies.stepLimit(),
                             true,
+                            bestZones(placed, volume.pod(), lost),
                             (hosts, home) ->
                                     spreadOut(
                                             leastUsed(hosts.possible(), home, volume.pod(), users),
@@ -63,6 +65,17 @@ record BestCopies(PlannedCopies copies) {
                                     .add(volume.pod().name()));
         }
         return after;
+    }
+
+    /** A second copy helps most in a zone that is not lost, and in which the pod can run. */
+    private static Comparator<String> bestZones(
+            ClusterView view, PodState pod, List<NodeState> lost) {
+        return Comparator.comparing(zone ->
+                view.nodes().stream()
+                        .noneMatch(node ->
+                                zone.equals(node.labels().get(Domain.ZONE.key()))
+                                        && !lost.contains(node)
+                                        && NodeFit.admits(view, pod, node)));
     }
 
     /** Returns by node which members of a pod's policy have a copy there, or else run there. */

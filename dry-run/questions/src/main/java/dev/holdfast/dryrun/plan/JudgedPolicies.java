@@ -82,6 +82,8 @@ record JudgedPolicies(PlanObjections objections, boolean ofManifest) {
             }
         } else if (!uncovered.isEmpty()
                 || (policies.isEmpty()
+                        // It adds nothing to an object that was not planned.
+                        && !(scope.isEverything() && objections.hasPodsLeftOut())
                         && pods.stream()
                                 .filter(scope::has)
                                 .noneMatch(pod -> keepsNoData(databases, scope, pod)))) {

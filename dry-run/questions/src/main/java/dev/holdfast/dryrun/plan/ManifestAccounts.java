@@ -2,6 +2,7 @@ package dev.holdfast.dryrun.plan;
 
 import dev.holdfast.dryrun.plan.PlacementReview.AppliedObject;
 import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.Printable;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.status.Wording;
@@ -66,11 +67,11 @@ final class ManifestAccounts {
                                         Printable.escape(Wording.names(object.nfsMounts()))));
                 // A StatefulSet has its data in its claims.
                 if (object.pod().isPresent()) {
-                    objections
-                            .dataAside()
-                            .addUnjudged(
-                                    "nothing says where the NFS server of %s is"
-                                            .formatted(object.name()));
+                    objections.doubt(
+                            "nothing says where the NFS server of %s is".formatted(object.name()),
+                            ToDo.of(
+                                    "mount it through a PVC, whose volume can have the annotation "
+                                            + WellKnown.STORED));
                 }
             }
             Optional<UnrenderedKind> unrendered = UnrenderedKind.of(object.kind());
@@ -78,22 +79,21 @@ final class ManifestAccounts {
                     && (object.pod()
                                     .filter(pod -> mayHaveData(view, pod) || !applied.makePods())
                                     .isPresent()
-                            || (unrendered.isPresent() && !applied.makeLastingPods()))) {
+                            || (unrendered.isPresent() && !object.harmless()))) {
                 objections.doubtPodsLeftOut(
                         "%s %s is not planned".formatted(object.kind(), object.name()),
                         ToDo.of(
                                 unrendered
-                                        .map(UnrenderedKind::howToRender)
+                                        .map(kind ->
+                                                kind.howToRender()
+                                                        + ". If it makes nothing that keeps data, annotate it with "
+                                                        + WellKnown.DATA
+                                                        + "=none")
                                         .orElse(
                                                 "%s. A plan knows StatefulSets, Deployments, Jobs, Pods and the resources of five operators, up to %d pods"
                                                         .formatted(
                                                                 INSTALL_IT,
                                                                 PlacementReview.MOST_PODS))));
-            } else if (object.use() == Use.unplanned) {
-                unrendered.ifPresent(kind ->
-                        objections.note(
-                                "No %s is checked. To change that, %s"
-                                        .formatted(kind, kind.howToRender())));
             } else if (object.use() == Use.used && unrendered.isPresent()) {
                 objections.assume(
                         "The manifest has all that %s %s makes, with its values and patches."
@@ -134,7 +134,8 @@ final class ManifestAccounts {
             objections.doubtPodsLeftOut(
                     "Holdfast does not know which pods come of " + Wording.names(unknown),
                     ToDo.of("if that is a database, " + INSTALL_IT));
-        } else if (applied.objects().stream().allMatch(object -> object.use() == Use.unrelated)) {
+        } else if (applied.objects().stream()
+                .allMatch(object -> object.use() == Use.unrelated || object.harmless())) {
             objections.doubt(
                     "the manifest has nothing to plan",
                     ToDo.of("add the workloads, or the resources of their operators"));

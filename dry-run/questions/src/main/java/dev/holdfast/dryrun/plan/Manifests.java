@@ -7,6 +7,8 @@ import dev.holdfast.view.manifest.PlannedWorkload;
 import dev.holdfast.view.manifest.Rollout;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The objects that a user gives to {@code holdfast plan -f}, translated into what they would do to
@@ -17,13 +19,15 @@ import java.util.Optional;
  * @param resources what presets would read afterwards; empty if that does not change
  * @param workloads the Deployments, DaemonSets, Jobs and Pods
  * @param objects all objects, in their order
+ * @param updates what becomes of the pods that run
  */
 public record Manifests(
         List<Change> changes,
         List<Rollout> rollouts,
         Optional<PresetResources> resources,
         List<PlannedWorkload> workloads,
-        List<ManifestObject> objects) {
+        List<ManifestObject> objects,
+        ManifestUpdates updates) {
     public Manifests {
         changes = List.copyOf(changes);
         rollouts = List.copyOf(rollouts);
@@ -31,7 +35,8 @@ public record Manifests(
 
     /** Returns manifests that only make these changes. */
     public static Manifests of(List<Change> changes) {
-        return new Manifests(changes, List.of(), Optional.empty(), List.of(), List.of());
+        return new Manifests(
+                changes, List.of(), Optional.empty(), List.of(), List.of(), ManifestUpdates.NONE);
     }
 
     /**
@@ -40,6 +45,11 @@ public record Manifests(
      */
     public boolean makePods() {
         return !workloads.isEmpty() || makeLastingPods();
+    }
+
+    /** Returns the kinds of the objects. */
+    public Set<String> kinds() {
+        return objects.stream().map(ManifestObject::kind).collect(Collectors.toSet());
     }
 
     /** Returns whether the objects create other pods than those of Jobs and hooks. */

@@ -1,6 +1,7 @@
 package dev.holdfast.dryrun.plan;
 
 import dev.holdfast.fit.Provisioning;
+import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.VolumeInUse;
@@ -17,6 +18,7 @@ import dev.holdfast.view.StorageSystemState;
 import dev.holdfast.view.VolumeLayout;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.rules.NamedPlaces;
+import dev.holdfast.view.storage.CloudDisks;
 import dev.holdfast.view.storage.CsiMigration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,7 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,11 +39,6 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 final class NewClaimVolumes {
-    /** Drivers of clouds whose disks attach to any node of one zone. */
-    private static final Pattern ZONAL =
-            Pattern.compile(
-                    "(ebs|pd|disk|diskplugin|blockvolume|cinder)\\.csi\\..*|csi\\.(hetzner|scaleway|exoscale)\\..*");
-
     /** Kubernetes takes a volume that is reserved for the claim, and else the smallest. */
     private static final Comparator<FreeVolume> BEST_FIRST =
             Comparator.comparing((FreeVolume volume) -> volume.reservedFor().isEmpty())
@@ -53,6 +50,12 @@ final class NewClaimVolumes {
         WITH_POD,
         /** In the zone of the pod's node. */
         ZONAL,
+        /** In the zone of the pod's node, and in another one that the driver chooses. */
+        TWO_ZONES,
+        /** In all zones of the cluster. */
+        ALL_ZONES,
+        /** In the data centre of the pod's node, in a cloud without zones. */
+        DATA_CENTRE,
         /** Nothing tells where: on a node, in a zone, or outside the cluster. */
         UNKNOWN,
         /** On nodes that the storage system chooses. */
@@ -98,7 +101,7 @@ final class NewClaimVolumes {
     }
 
     /** Returns the kind of volume if the class's driver tells it. */
-    private static Optional<Kind> byDriver(StorageClassState storageClass) {
+    private Optional<Kind> byDriver(StorageClassState storageClass) {
         String driver = CsiMigration.driverOf(storageClass.provisioner());
         if (!storageClass.layout().system().isEmpty()) {
             return Optional.of(Kind.REPLICATED);
@@ -111,19 +114,89 @@ final class NewClaimVolumes {
         if (driver.isEmpty() || Provisioning.isLocal(storageClass)) {
             return Optional.of(Kind.WITH_POD);
         }
-        return Optional.of(Kind.ZONAL)
-                .filter(_ -> storageClass.stored().isEmpty() && ZONAL.matcher(driver).matches());
+        return CloudDisks.of(storageClass)
+                .filter(_ -> storageClass.stored().isEmpty())
+                .map(reach ->
+                        switch (reach) {
+                            // An old dump has no parameters.
+                            case ZONE ->
+                                    CloudDisks.replicates(driver) && hasVolumeInZones(storageClass)
+                                            ? Kind.TWO_ZONES
+                                            : Kind.ZONAL;
+                            case TWO_ZONES -> Kind.TWO_ZONES;
+                            case ALL_ZONES -> Kind.ALL_ZONES;
+                            case DATA_CENTRE ->
+                                    placesOf(before, storageClass, Kind.DATA_CENTRE).isEmpty()
+                                            ? Kind.ZONAL
+                                            : Kind.DATA_CENTRE;
+                            case UNKNOWN -> Kind.UNKNOWN;
+                        });
+    }
+
+    private boolean hasVolumeInZones(StorageClassState storageClass) {
+        return storageClass.terms().parameters().isEmpty()
+                && volumesOf(storageClass).stream()
+                        .map(volume -> NamedPlaces.of(volume.affinity()))
+                        .anyMatch(places ->
+                                places.kind() == NamedPlaces.Kind.Zones
+                                        && places.values().size() > 1);
+    }
+
+    private List<VolumeState> volumesOf(StorageClassState storageClass) {
+        return before.namespaces().stream()
+                .flatMap(namespace -> before.claims(namespace).stream())
+                .filter(claim -> claim.storageClass().equals(Optional.of(storageClass.name())))
+                .flatMap(claim -> claim.volume().map(before::volume).stream())
+                .toList();
+    }
+
+    /** Returns the node label that says where a cloud's disk of this kind is. */
+    static String labelOf(StorageClassState storageClass, Kind kind) {
+        return CloudDisks.dataCentreLabel(storageClass.provisioner())
+                .filter(_ -> kind == Kind.DATA_CENTRE)
+                .orElse(Domain.ZONE.key());
+    }
+
+    /** Returns the zones or data centres in which a class can make a disk, sorted. */
+    static List<String> placesOf(ClusterView view, StorageClassState storageClass, Kind kind) {
+        String label = labelOf(storageClass, kind);
+        return view.nodes().stream()
+                .filter(storageClass.affinity()::matches)
+                .flatMap(node -> Stream.ofNullable(node.labels().get(label)))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /**
+     * Binds a claim to a cloud's disk that has a copy in each of some zones, or in one data centre.
+     */
+    static ClusterView inPlaces(
+            ClusterView view,
+            ClaimState claim,
+            StorageClassState storageClass,
+            Kind kind,
+            List<String> places) {
+        String label = labelOf(storageClass, kind);
+        NodeAffinity affinity =
+                new NodeAffinity(
+                        places.stream()
+                                .map(place ->
+                                        new NodeAffinity.Term(
+                                                List.of(
+                                                        new NodeAffinity.Requirement(
+                                                                label, "In", List.of(place))),
+                                                List.of()))
+                                .toList());
+        return bound(
+                view,
+                claim,
+                VolumeState.planned(claim, storageClass, affinity, new Copies.FromAffinity()));
     }
 
     /** The volumes that a class has made show what its next one will be. */
     private Kind byExamples(StorageClassState storageClass) {
-        List<VolumeState> made =
-                before.namespaces().stream()
-                        .flatMap(namespace -> before.claims(namespace).stream())
-                        .filter(claim ->
-                                claim.storageClass().equals(Optional.of(storageClass.name())))
-                        .flatMap(claim -> claim.volume().map(before::volume).stream())
-                        .toList();
+        List<VolumeState> made = volumesOf(storageClass);
         List<NodeAffinity> examples = made.stream().map(VolumeState::affinity).toList();
         boolean outside =
                 storageClass.immediate() && storageClass.stored().equals(WellKnown.STORED_OUTSIDE);
@@ -255,9 +328,17 @@ final class NewClaimVolumes {
         if (free.isPresent()) {
             return view.apply(new Change.ClaimPut(claim.boundTo(free.get().name())));
         }
-        if (storageClass == null
-                || kindOf(storageClass) != Kind.NETWORK
-                || Provisioning.doubt(view, claim, storageClass).isPresent()) {
+        if (storageClass == null || Provisioning.doubt(view, claim, storageClass).isPresent()) {
+            return view;
+        }
+        Kind kind = kindOf(storageClass);
+        if (kind == Kind.ALL_ZONES || kind == Kind.DATA_CENTRE) {
+            List<String> places = placesOf(view, storageClass, kind);
+            return places.size() == 1 || (kind == Kind.ALL_ZONES && !places.isEmpty())
+                    ? inPlaces(view, claim, storageClass, kind, places)
+                    : view;
+        }
+        if (kind != Kind.NETWORK) {
             return view;
         }
         return unknownOf(storageClass)

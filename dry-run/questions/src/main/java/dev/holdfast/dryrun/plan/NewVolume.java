@@ -1,6 +1,5 @@
 package dev.holdfast.dryrun.plan;
 
-import dev.holdfast.policy.Domain;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.Copies;
@@ -10,10 +9,11 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.StorageClassState;
 import dev.holdfast.view.VolumeLayout;
 import dev.holdfast.view.VolumeState;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,12 +46,14 @@ record NewVolume(
     /**
      * Binds the claim to the volume that its class would provision for the pod's node.
      *
+     * @param zones orders the zones for the second copy of a regional disk, the first choice first
      * @param order returns the candidate nodes for the copies, the first choice first
      */
     ClusterView boundIn(
             ClusterView view,
             StepLimit stepLimit,
             boolean atBest,
+            Comparator<String> zones,
             BiFunction<CopyHosts, NodeState, List<NodeState>> order) {
         @Nullable NodeState home = home(view).orElse(null);
         if (home == null) {
@@ -83,16 +85,28 @@ record NewVolume(
                             storageClass.affinity(),
                             new Copies.Elsewhere("driver " + storageClass.provisioner())));
         }
-        @Nullable String zone = home.labels().get(Domain.ZONE.key());
-        return zone == null || kind != NewClaimVolumes.Kind.ZONAL
-                ? view
-                : NewClaimVolumes.bound(
+        @Nullable String own = home.labels().get(NewClaimVolumes.labelOf(storageClass, kind));
+        if (own == null) {
+            return view;
+        }
+        return switch (kind) {
+            case ZONAL, DATA_CENTRE ->
+                    NewClaimVolumes.inPlaces(view, claim, storageClass, kind, List.of(own));
+            case TWO_ZONES -> {
+                stepLimit.spend(view.nodeCount());
+                Stream<String> other =
+                        NewClaimVolumes.placesOf(view, storageClass, kind).stream()
+                                .filter(zone -> !zone.equals(own))
+                                .min(zones)
+                                .stream();
+                yield NewClaimVolumes.inPlaces(
                         view,
                         claim,
-                        VolumeState.planned(
-                                claim,
-                                storageClass,
-                                NodeAffinity.of(Map.of(Domain.ZONE.key(), zone), List.of()),
-                                new Copies.FromAffinity()));
+                        storageClass,
+                        kind,
+                        Stream.concat(Stream.of(own), other).toList());
+            }
+            case WITH_POD, ALL_ZONES, UNKNOWN, REPLICATED, NETWORK -> view;
+        };
     }
 }

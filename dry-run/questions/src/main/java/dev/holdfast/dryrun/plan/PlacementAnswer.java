@@ -52,6 +52,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Apply the manifest, and check that the API server would accept it.
  *   <li>Create and remove pods for the new numbers of replicas, and drain nodes.
  *   <li>Place the Pending pods one by one: the members of databases first, then other workloads.
+ *   <li>Replay the way there: the updates that replace running pods.
  *   <li>Remove the lost nodes, and find new nodes for their pods.
  *   <li>Let {@link PlacementStatus} judge the goals.
  * </ol>
@@ -78,10 +79,12 @@ final class PlacementAnswer {
     private final Map<String, Member> members = new LinkedHashMap<>();
 
     /**
+     * @param before the databases without the plan
      * @param guesses see {@link PlannedTemplates}
      */
     PlacementAnswer(
             Situation situation,
+            Databases before,
             Manifests applied,
             Spec spec,
             StepLimit stepLimit,
@@ -99,11 +102,7 @@ final class PlacementAnswer {
         this.spec = spec;
         this.judged = new JudgedPolicies(objections, !applied.objects().isEmpty());
         this.workloads = new PlannedWorkloads(this.situation, applied, objections, stepLimit);
-        this.before = situation.databases(situation.view());
-        // Without guesses it is the second attempt of one question.
-        if (guesses) {
-            stepLimit.allowForMembers(before.view());
-        }
+        this.before = before;
     }
 
     /** Runs all steps, and returns the answer or the faults of the request. */
@@ -121,8 +120,11 @@ final class PlacementAnswer {
             return new Conclusion.Refused(problems);
         }
         checkStored(changed, named);
+        MissingNamespaces.check(situation, applied, objections);
         PlannedResize resizing = new PlannedResize(situation, objections, stepLimit);
-        ClusterView added = workloads.added(admitted(resizing.of(changed, named)), templates);
+        ClusterView added =
+                workloads.added(
+                        admitted(resizing.of(changed, named, applied.updates())), templates);
         List<PodState> newPods =
                 Stream.concat(newPods(added).stream(), workloads.passingPods().stream()).toList();
         NewClaimVolumes classes = new NewClaimVolumes(situation.view());
@@ -155,13 +157,14 @@ final class PlacementAnswer {
                         situation, stepLimit, copies, faults(databases.view(), newPods, copies));
         PlannedState state =
                 new PlannedState(place(plan, databases, scope, policies), copies, scope, stepLimit);
-        if (!objections.isNo() && !objections.isProbable()) {
-            policies.forEach(policy ->
-                    new RolloutOrders(policy, state, applied.workloads(), situation.now())
-                            .check(objections));
-        }
         resizing.warnOfStrandedPods(state.placed());
         placeOthers(plan, databases, state);
+        new UpdateReplay(situation, before, applied.updates().pods(), state, members, objections)
+                .run(
+                        scaled,
+                        databases.view(),
+                        policies,
+                        new StoredGuards(situation.view(), changed));
         doubtGuessedContainers();
         replace(plan, databases, state.atBest(), scope, policies);
         PlacementStatus status =
@@ -205,11 +208,12 @@ final class PlacementAnswer {
                                 applied.workloads().stream().map(PlannedWorkload::key))
                         .map(key -> key.substring(0, key.indexOf('/')))
                         .collect(Collectors.toSet());
-        new StoredObjects(situation.view(), changed, objections)
-                .check(
-                        applied.changes(),
-                        namespace -> own.isEmpty() || own.contains(namespace),
-                        new PlannedAdmission(situation.view(), stepLimit));
+        StoredObjects stored = new StoredObjects(situation.view(), changed, objections);
+        stored.check(applied.updates().fields());
+        stored.check(
+                applied.changes(),
+                namespace -> own.isEmpty() || own.contains(namespace),
+                new PlannedAdmission(situation.view(), stepLimit));
         if (!applied.objects().isEmpty()) {
             objections.assume("The manifest is valid. kubectl apply --dry-run=server checks that.");
         }
@@ -233,7 +237,7 @@ final class PlacementAnswer {
     private void doubtGuessedContainers() {
         if (!templates.guessed().isEmpty() && objections.hasPodThatCannotStart()) {
             stepLimit.countDiscovery(situation.view());
-            if (new PlacementAnswer(situation, applied, spec, stepLimit, false).conclusion()
+            if (new PlacementAnswer(situation, before, applied, spec, stepLimit, false).conclusion()
                             instanceof Conclusion.Answered without
                     && !without.status().pods().equals(Optional.of(Verdict.NO))) {
                 objections.weaken();
@@ -293,15 +297,12 @@ final class PlacementAnswer {
                             objections.podMayNotStart(
                                     pod.key()
                                             + " gets no node if kube-scheduler places the manifest's other pods first"));
-            judgeAside(databases, state, others);
+            judgeUncovered(databases, state, others);
         }
     }
 
-    /**
-     * The data of a plain Deployment answers the question about data, but is no part of the
-     * verdict: nobody has asked it to survive anything.
-     */
-    private void judgeAside(Databases databases, PlannedState state, List<Member> others) {
+    /** Judges the data of the Deployments that no policy or preset describes. */
+    private void judgeUncovered(Databases databases, PlannedState state, List<Member> others) {
         ClusterView view = state.placed();
         Set<String> policies = new TreeSet<>();
         for (Member member : others) {
@@ -314,8 +315,9 @@ final class PlacementAnswer {
         }
         for (GoalChange goal :
                 GoalChanges.compare(before, databases, state.with(view), policies, state.scope())) {
-            objections.dataAside().add(goal, view);
+            objections.uncovered().add(goal, view, state.copies());
         }
+        objections.uncovered().objectTo(objections);
     }
 
     private static Member gone(PodState pod) {
@@ -420,14 +422,16 @@ final class PlacementAnswer {
                                                                 policies.contains(
                                                                         policy.policy().key())))
                         .of(nodes, going, scope::has);
+        List<BudgetHold> budgets = found.budgets();
         EvictionAnswer answer = found.verdict().answer();
+        objections.downtimes(answer.outages());
         Stream.of(
                         answer.losses(),
                         scope.isEverything()
                                 ? LostCopy.warnings(found.lostCopies())
                                 : List.<String>of(),
-                        found.budgets().stream()
-                                .filter(hold -> !hold.isLifted())
+                        budgets.stream()
+                                .filter(hold -> !hold.isLifted() && !hold.isEndless())
                                 .map(BudgetHold::text)
                                 .toList())
                 .flatMap(List::stream)
@@ -443,7 +447,13 @@ final class PlacementAnswer {
                                             reason.remedies().stream().findFirst().map(ToDo::of)));
             case ALLOWED -> {}
         }
-        if (answer.result() == EvictionResult.REFUSED) {
+        List<BudgetHold> endless = budgets.stream().filter(BudgetHold::isEndless).toList();
+        endless.forEach(hold ->
+                objections.add(
+                        true,
+                        "the drain would not end: " + hold.text(),
+                        Optional.of(ToDo.of(hold.remedy()))));
+        if (answer.result() == EvictionResult.REFUSED || !endless.isEmpty()) {
             objections.evictions(Verdict.NO);
         } else if (scope.isEverything()) {
             // With a subject, the other databases of the nodes were not asked.
@@ -468,8 +478,16 @@ final class PlacementAnswer {
         }
         ClusterView anywhere = open;
         free.entrySet()
-                .removeIf(each ->
-                        new AnyNode(each.getKey(), state).isSafe(anywhere, each.getValue()));
+                .removeIf(each -> {
+                    AnyNode search = new AnyNode(each.getKey(), state);
+                    boolean safe = search.isSafe(anywhere, each.getValue());
+                    if (!safe && search.gaveUp()) {
+                        objections.note(
+                                "Holdfast has not checked each choice of nodes for %s, because there are too many."
+                                        .formatted(ManifestOwner.title(anywhere, each.getKey())));
+                    }
+                    return safe;
+                });
         if (free.isEmpty()) {
             return;
         }

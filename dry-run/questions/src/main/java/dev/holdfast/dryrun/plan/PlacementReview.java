@@ -6,6 +6,7 @@ import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.policy.Schema;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.policy.document.RecordDocument;
+import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.discovery.ReportUse;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.manifest.ManifestObject;
@@ -215,7 +216,7 @@ public record PlacementReview(
                     List<AppliedObject> objects,
             @Doc("With `apply`: whether all pods get a node.") Optional<Verdict> pods,
             @Doc(
-                            "With `apply`: whether the data survives; absent if no data is checked. Unlike `verdict`, it also counts the volumes of Deployments without a policy.")
+                            "With `apply`: whether the data survives; absent if no data is checked. `verdict` is the worse of `pods` and this.")
                     Optional<Verdict> data,
             @Doc("Why `pods` is `unknown`.") Optional<String> podsUnknownBecause,
             @Doc("Why `data` is `unknown`.") Optional<String> dataUnknownBecause,
@@ -406,13 +407,29 @@ public record PlacementReview(
     static Conclusion answer(
             Situation situation, Manifests applied, Spec spec, StepLimit stepLimit) {
         try {
-            return new PlacementAnswer(
-                            situation.metered(stepLimit::countSearch),
-                            applied,
-                            spec,
-                            stepLimit,
-                            true)
-                    .conclusion();
+            Situation metered = situation.metered(stepLimit::countSearch);
+            Databases before = metered.databases(metered.view());
+            stepLimit.allowForMembers(before.view());
+            Conclusion stay =
+                    new PlacementAnswer(metered, before, applied, spec, stepLimit, true)
+                            .conclusion();
+            ManifestUpdates updates = applied.updates();
+            if (updates.ifReplaced().isPresent()
+                    && stay instanceof Conclusion.Answered(Status own, int leftOut)
+                    && new PlacementAnswer(
+                                            metered,
+                                            before,
+                                            updates.ifReplaced().get(),
+                                            spec,
+                                            stepLimit,
+                                            true)
+                                    .conclusion()
+                            instanceof Conclusion.Answered replaced) {
+                return new Conclusion.Answered(
+                        new EitherOutcome(own, replaced.own, updates.undecided()).status(),
+                        leftOut);
+            }
+            return stay;
         } catch (StepLimit.Spent _) {
             return new Conclusion.Answered(PlacementStatus.beyond(stepLimit, applied), 0);
         }

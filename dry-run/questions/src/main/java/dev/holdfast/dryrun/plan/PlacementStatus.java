@@ -18,13 +18,16 @@ import dev.holdfast.presets.discovery.OperatorDelay;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.status.DatabaseHealth;
 import dev.holdfast.status.RemainingService;
+import dev.holdfast.status.StartTrouble;
 import dev.holdfast.status.Wording;
+import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseNeed;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Unread;
 import dev.holdfast.whatif.WhatIf;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -59,6 +62,9 @@ record PlacementStatus(
         PlanObjections objections,
         Map<String, Member> members,
         boolean hasManifest) {
+    /** A pod that has been starting for longer counts as down. */
+    private static final Duration LONGEST_START = Duration.ofMinutes(5);
+
     /**
      * Judges the planned state, and returns the answer.
      *
@@ -75,9 +81,10 @@ record PlacementStatus(
         PlanSummary summary = new PlanSummary(objections, hasManifest, title);
         PlanScope scope = state.scope();
         Set<String> untouched = untouched(databases, after, scope);
-        // A workload that no policy or preset describes counts only if the question affects it.
+        // A drain is only about what it affects. So is any question for a workload that nothing
+        // describes.
         Set<String> unrecognized = new TreeSet<>(untouched);
-        unrecognized.removeIf(policy -> !isUnrecognized(databases, policy));
+        unrecognized.removeIf(policy -> !isOnlyDrain() && !isUnrecognized(databases, policy));
         unrecognized.forEach(summary::untouched);
         Set<String> policies = new TreeSet<>(asked);
         policies.removeAll(unrecognized);
@@ -90,14 +97,21 @@ record PlacementStatus(
         compared.removeAll(unrecognized);
         List<GoalChange> goals =
                 GoalChanges.compare(before, databases, state, compared, scope).stream()
-                        .map(goal -> unlessUndecided(goal, after))
+                        .map(goal -> unlessStarting(unlessUndecided(goal, after), after, scope))
                         .toList();
         int leftOut =
                 scope.takesNodes() && !scope.isEverything()
                         ? othersAffected(databases, scope, compared)
                         : 0;
         if (spec.lose().isEmpty()) {
-            goals.forEach(goal -> judgeGoal(goal, untouched.contains(goal.policy()), summary));
+            for (GoalChange goal : goals) {
+                if (isOnlyDrain() && isNoWorse(goal)) {
+                    summary.noteEarlierRisk(goal, goal.before().orElseThrow());
+                } else {
+                    judgeGoal(goal, untouched.contains(goal.policy()), summary);
+                    adviseIfUnknown(goal, after, state, databases);
+                }
+            }
             if (objections.isNo() && state.stepLimit().hasPlenty()) {
                 List<GoalChange> broken =
                         goals.stream()
@@ -125,7 +139,7 @@ record PlacementStatus(
                     });
             if (!objections.isNo() && goals.stream().anyMatch(PlacementStatus::fails)) {
                 objections.note(
-                        "The verdict is about this loss alone. The column THEN shows whether the database would also survive a second failure afterwards.");
+                        "The verdict is about this loss alone. The table of failures shows whether the database would also survive a second one afterwards.");
             }
         }
         if (!scope.drained().isEmpty()) {
@@ -159,6 +173,101 @@ record PlacementStatus(
                 leftOut);
     }
 
+    private boolean isOnlyDrain() {
+        return !spec.drain().isEmpty()
+                && spec.lose().isEmpty()
+                && spec.replicas().isEmpty()
+                && !hasManifest;
+    }
+
+    /** Whether a goal does not hold without the plan, and is no worse with it. */
+    private static boolean isNoWorse(GoalChange goal) {
+        return goal.before().isPresent()
+                && goal.after()
+                        .filter(then -> {
+                            PlacementReview.GoalState now = goal.before().get();
+                            return then.result() != Result.HOLD
+                                    && (now.result() == FAIL
+                                            ? then.result() == UNKNOWN
+                                                    || then.works()
+                                                    || !now.works()
+                                            : now.result() == then.result());
+                        })
+                        .isPresent();
+    }
+
+    /** Says how to make an unknown goal known. */
+    private void adviseIfUnknown(
+            GoalChange goal, ClusterView after, PlannedState state, Databases databases) {
+        if (goal.after().filter(then -> then.result() == UNKNOWN).isEmpty()) {
+            return;
+        }
+        after.policy(goal.policy())
+                .flatMap(policy ->
+                        StorageAdvice.ofUnknownPlace(
+                                        after,
+                                        ManifestAccounts.members(after, policy.policy()),
+                                        state.copies())
+                                .or(() ->
+                                        Optional.of(
+                                                        ToDo.of(
+                                                                "say how the database replicates in a DataPlacementPolicy, and give it with the question"))
+                                                .filter(_ ->
+                                                        !isUnrecognized(databases, goal.policy())
+                                                                && policy.policy().generated()
+                                                                && policy.roles().stream()
+                                                                        .anyMatch(role ->
+                                                                                role.role()
+                                                                                        .uncertain()
+                                                                                        .isPresent()))))
+                .ifPresent(objections::helpIfUnknown);
+    }
+
+    /** A goal that fails only because members are still starting is unknown. */
+    private GoalChange unlessStarting(GoalChange goal, ClusterView after, PlanScope scope) {
+        if (!fails(goal) || scope.takesNodes()) {
+            return goal;
+        }
+        List<PodState> starting =
+                after.policy(goal.policy()).stream()
+                        .flatMap(
+                                policy -> ManifestAccounts.members(after, policy.policy()).stream())
+                        .filter(pod ->
+                                pod.starting()
+                                        && pod.created()
+                                                > situation
+                                                        .now()
+                                                        .minus(LONGEST_START)
+                                                        .getEpochSecond()
+                                        && !WhatIf.isOnDownNode(after, pod)
+                                        && StartTrouble.of(after, pod, situation.now())
+                                                .flatMap(StartTrouble::obstacle)
+                                                .isEmpty())
+                        .toList();
+        if (starting.isEmpty()
+                || !GoalChanges.hold(
+                        after.applyEach(
+                                starting,
+                                pod -> new Change.PodPut(pod.runningOn(pod.node().orElseThrow()))),
+                        goal.policy(),
+                        scope)) {
+            return goal;
+        }
+        String names = Wording.names(starting.stream().map(PodState::name).distinct().toList());
+        objections.helpIfUnknown(ToDo.of("wait for the start of " + names + ", and check again"));
+        return unknown(goal, "that needs " + names + ", whose start has not ended");
+    }
+
+    private static GoalChange unknown(GoalChange goal, String because) {
+        return new GoalChange(
+                goal.policy(),
+                goal.role(),
+                goal.goal(),
+                goal.failure(),
+                goal.before(),
+                Optional.of(new PlacementReview.GoalState(UNKNOWN, false, because)));
+    }
+
     /** A new database that fails because no member has a node is unknown while they may get one. */
     private GoalChange unlessUndecided(GoalChange goal, ClusterView after) {
         boolean undecided =
@@ -174,17 +283,7 @@ record PlacementStatus(
                                                         .anyMatch(pod ->
                                                                 objections.mayStart(pod.key())))
                                 .isPresent();
-        return !undecided
-                ? goal
-                : new GoalChange(
-                        goal.policy(),
-                        goal.role(),
-                        goal.goal(),
-                        goal.failure(),
-                        goal.before(),
-                        Optional.of(
-                                new PlacementReview.GoalState(
-                                        UNKNOWN, false, "its members may have no node")));
+        return undecided ? unknown(goal, "its members may have no node") : goal;
     }
 
     /**

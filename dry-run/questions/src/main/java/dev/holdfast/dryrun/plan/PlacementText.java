@@ -105,27 +105,14 @@ public final class PlacementText {
                         && status.objects().stream()
                                 .anyMatch(each ->
                                         each.use().equals(ManifestObject.Use.unplanned.name()));
-        // Otherwise these lines would seem to contradict the verdict.
-        boolean podsAside = status.pods().get() != Verdict.YES && status.verdict() == Verdict.YES;
-        boolean dataAside =
-                status.data()
-                        .filter(data ->
-                                data == Verdict.NO
-                                        ? status.verdict() != Verdict.NO
-                                        : data == Verdict.UNKNOWN
-                                                && status.verdict() == Verdict.YES
-                                                && !podsAside)
-                        .isPresent();
         return List.of(
                 "Do all pods get a node? "
                         + answer(status.pods().get())
-                        + (partly ? ", as far as they are planned." : ".")
-                        + (podsAside ? " The verdict assumes it for pods without data." : ""),
+                        + (partly ? ", as far as they are planned." : "."),
                 "Does the data survive?  "
                         + status.data().map(PlacementText::answer).orElse("No data was checked")
                         + unrendered(status)
-                        + "."
-                        + (dataAside ? " The verdict leaves out data without a policy." : ""));
+                        + ".");
     }
 
     /**

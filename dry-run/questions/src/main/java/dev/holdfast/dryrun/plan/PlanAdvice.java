@@ -132,15 +132,8 @@ record PlanAdvice(Databases databases, ClusterView after, List<String> drained, 
         String failure = goal.survived().replace(Wording.AFTER_FAILOVER, "");
         if (FeasibleAdvice.isUnreplicated(databases, policy, role)) {
             return Optional.of(
-                    "%s a class whose volumes survive the loss of %s, or run a setup with failover. More replicas do not help, since none takes over"
-                            .formatted(
-                                    pods.getFirst().claims().isEmpty()
-                                            ? "keep the data of %s in a PVC of"
-                                                    .formatted(owner.object())
-                                            : "set %s of %s to"
-                                                    .formatted(
-                                                            owner.storageClass(), owner.object()),
-                                    failure));
+                    StorageAdvice.otherClass(after, pods.getFirst(), failure)
+                            + ", or run a setup with failover. More replicas do not help, since none takes over");
         }
         return Optional.of(
                         "raise %s of %s, and check again: one pod cannot survive the loss of %s"

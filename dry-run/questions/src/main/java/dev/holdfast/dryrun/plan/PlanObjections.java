@@ -43,7 +43,7 @@ final class PlanObjections {
             "no policy is enforced, so kube-scheduler may choose other nodes";
 
     /** The answer's schema allows no more. */
-    private static final int MOST_NOTES = 100;
+    static final int MOST_NOTES = 100;
 
     private final Set<String> certainCauses = new LinkedHashSet<>();
     private final Set<String> failingAlready = new LinkedHashSet<>();
@@ -52,8 +52,8 @@ final class PlanObjections {
     /** The causes that say whether pods start. All others are about data. */
     private final Set<String> aboutPods = new HashSet<>();
 
-    /** The goals of workloads without a policy. They are no part of the verdict. */
-    private final UncoveredData dataAside = new UncoveredData();
+    /** The goals of workloads without a policy. */
+    private final UncoveredData uncovered = new UncoveredData();
 
     /** The pods that have no node in the plan, and may yet get one. */
     private final Set<String> mayYetStart = new HashSet<>();
@@ -79,6 +79,7 @@ final class PlanObjections {
 
     private final Set<String> notes = new LinkedHashSet<>();
     private final Set<String> stopped = new TreeSet<>();
+    private final Set<String> downtimes = new LinkedHashSet<>();
 
     private final Set<String> assumed = new TreeSet<>();
 
@@ -194,9 +195,13 @@ final class PlanObjections {
         doubt(cause, help);
     }
 
-    /** Returns the goals that count for the question about data, but not for the verdict. */
-    UncoveredData dataAside() {
-        return dataAside;
+    boolean hasPodsLeftOut() {
+        return podsLeftOut.isPresent();
+    }
+
+    /** Returns the goals of workloads without a policy. */
+    UncoveredData uncovered() {
+        return uncovered;
     }
 
     /** Returns the answer to "do all pods get a node?". */
@@ -228,23 +233,22 @@ final class PlanObjections {
 
     /** Returns the answer to "does the data survive?", or empty if no data was judged. */
     Optional<Verdict> ofData(List<GoalChange> goals) {
-        if (!aboutPods.containsAll(reasonsForNo()) || dataAside.fails()) {
+        if (!aboutPods.containsAll(reasonsForNo())) {
             return Optional.of(Verdict.NO);
         }
         if (dataDoubt(goals).isPresent()) {
             return Optional.of(Verdict.UNKNOWN);
         }
-        return goals.isEmpty() && dataAside.isEmpty() ? Optional.empty() : Optional.of(Verdict.YES);
+        return goals.isEmpty() && uncovered.isEmpty() ? Optional.empty() : Optional.of(Verdict.YES);
     }
 
     /** Returns the first cause for which the data is unknown, unless a goal fails. */
     Optional<String> dataDoubt(List<GoalChange> goals) {
         // The goals were judged with every pod on its planned node.
-        boolean restsOnPods = dataLeftOut || !goals.isEmpty() || !dataAside.isEmpty();
+        boolean restsOnPods = dataLeftOut || !goals.isEmpty() || !uncovered.isEmpty();
         return Stream.of(
                         uncertainCauses.stream().filter(cause -> !aboutPods.contains(cause)),
                         enforce.map(_ -> NOT_ENFORCED).stream(),
-                        dataAside.doubt().stream(),
                         Stream.concat(certainCauses.stream(), doubts().stream())
                                 .filter(_ -> restsOnPods))
                 .flatMap(causes -> causes)
@@ -268,32 +272,18 @@ final class PlanObjections {
         }
     }
 
-    /**
-     * Merges what was found about one workload.
-     *
-     * @param doubts whether its uncertain objections count. If not, the answer lists the first as
-     *     an assumption
-     */
-    void adopt(PlanObjections other, String workload, boolean doubts) {
+    /** Merges what was found about one workload. */
+    void adopt(PlanObjections other) {
         certainCauses.addAll(other.certainCauses);
+        uncertainCauses.addAll(other.uncertainCauses);
         adviceForNo.addAll(other.adviceForNo);
+        adviceForUnknown.addAll(other.adviceForUnknown);
+        notModelled.addAll(other.notModelled);
         assumed.addAll(other.assumed);
         causeOf.putAll(other.causeOf);
         aboutPods.addAll(other.aboutPods);
         other.notes.forEach(this::note);
         podsLeftOut = podsLeftOut.or(() -> other.podsDoubt(List.of()));
-        if (doubts) {
-            uncertainCauses.addAll(other.uncertainCauses);
-            adviceForUnknown.addAll(other.adviceForUnknown);
-            notModelled.addAll(other.notModelled);
-        } else {
-            Stream.concat(
-                            other.uncertainCauses.stream(),
-                            other.notModelled.stream().map(what -> "not checked: " + what))
-                    .findFirst()
-                    .ifPresent(doubt ->
-                            assume("The pods of %s find nodes (%s).".formatted(workload, doubt)));
-        }
     }
 
     /** Adds the reasons against the evictions of a drain or a scale-down, if there are any. */
@@ -343,6 +333,15 @@ final class PlanObjections {
     /** Adds advice for a no. */
     void help(ToDo what) {
         adviceForNo.add(what);
+    }
+
+    /** Records the outages of a drain that their databases accept, as clauses. */
+    void downtimes(List<String> outages) {
+        downtimes.addAll(outages);
+    }
+
+    List<String> downtimes() {
+        return List.copyOf(downtimes);
     }
 
     /** Records whether the evictions of a drain are allowed. */

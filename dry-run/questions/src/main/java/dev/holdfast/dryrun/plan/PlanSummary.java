@@ -47,6 +47,8 @@ final class PlanSummary {
 
     private final Set<String> aside = new TreeSet<>();
 
+    private boolean hasEarlierRisks;
+
     /**
      * @param title names a policy for people
      */
@@ -83,6 +85,20 @@ final class PlanSummary {
         unasked =
                 databases.unasked(
                         policies, _ -> !objections.isNo() && !objections.hasDoubts(), "survive");
+    }
+
+    /** Notes a goal that fails or is unknown without a drain, and is no worse after it. */
+    void noteEarlierRisk(GoalChange goal, GoalState before) {
+        hasEarlierRisks = true;
+        objections.note(
+                "`%s` of %s %s already, and the drain makes it no worse: %s."
+                        .formatted(
+                                goal.goal(),
+                                goal.policy(),
+                                before.result() == PolicyStatus.Result.FAIL
+                                        ? "fails"
+                                        : "is unknown",
+                                before.because()));
     }
 
     /** Adds an objection if a goal would fail or be unknown after the change. */
@@ -158,6 +174,12 @@ final class PlanSummary {
             List<GoalChange> goals,
             List<String> ofPresets) {
         noteUnaffected();
+        objections.downtimes().forEach(outage -> objections.note("In the drain, " + outage + "."));
+        // The verdict is the worse of those about pods and data.
+        objections
+                .podsDoubt(members)
+                .filter(_ -> hasManifest && objections.doubts().isEmpty())
+                .ifPresent(objections::podMayNotStart);
         Verdict pods = objections.ofPods(members);
         boolean probable = objections.isProbable();
         List<String> reasons = objections.isNo() ? objections.reasonsForNo() : objections.doubts();
@@ -167,16 +189,16 @@ final class PlanSummary {
                         : reasons.isEmpty() && !probable ? Verdict.YES : Verdict.UNKNOWN;
         Optional<String> own = objections.ownDoubtBehindNo().filter(_ -> hasManifest);
         Optional<Verdict> data = objections.ofData(goals);
-        UncoveredData uncovered = objections.dataAside();
-        List<String> risks = uncovered.risks();
-        // The summary of a yes names the first.
-        risks.stream()
-                .skip(verdict == Verdict.YES ? 1 : 0)
-                .forEach(risk ->
-                        objections.note(
-                                "No part of the verdict, since no policy covers it: "
-                                        + risk
-                                        + "."));
+        UncoveredData uncovered = objections.uncovered();
+        if (data.equals(Optional.of(Verdict.UNKNOWN))
+                && pods == Verdict.YES
+                && !uncovered.survived().isEmpty()) {
+            objections.note(
+                    "The data in the PVCs of %s survives the loss of %s."
+                            .formatted(
+                                    Wording.names(uncovered.workloads()),
+                                    String.join(" or ", uncovered.survived())));
+        }
         YesClause yes =
                 new YesClause(
                         scope,
@@ -194,15 +216,17 @@ final class PlanSummary {
         String summary =
                 switch (verdict) {
                     case YES ->
-                            risks.isEmpty()
-                                    ? "Yes: " + yes.text(lose, members, goals) + "."
-                                    : "Yes for the pods, but "
-                                            + risks.getFirst()
-                                            + (scope.isOnlyPlacement()
-                                                    ? ""
-                                                    : ". Apart from that, "
-                                                            + yes.text(lose, members, goals))
-                                            + ".";
+                            "Yes: "
+                                    + (hasEarlierRisks
+                                            ? YesClause.NO_WORSE
+                                            : yes.text(lose, members, goals))
+                                    + (objections.downtimes().isEmpty()
+                                            ? ""
+                                            : ", but the drain causes "
+                                                    + Wording.count(
+                                                            objections.downtimes().size(),
+                                                            "downtime"))
+                                    + ".";
                     case NO ->
                             "No: "
                                     + own.map(doubt ->
@@ -231,11 +255,7 @@ final class PlanSummary {
                                                     : ". With `enforcement: Enforce` it is a yes.")
                                     : "Unknown: " + first(reasons) + ".");
                 };
-        Optional<ToDo> toDo =
-                uncovered
-                        .toDo()
-                        .filter(_ -> verdict == Verdict.YES)
-                        .or(() -> objections.toDo(own.or(() -> reasons.stream().findFirst())));
+        Optional<ToDo> toDo = objections.toDo(own.or(() -> reasons.stream().findFirst()));
         List<String> more = reasons.stream().skip(1).toList();
         if (toDo.isEmpty()) {
             toDo =

@@ -42,8 +42,10 @@ record PlannedDaemons(PlannedAdmission admission, PlanObjections objections, Ste
         stepLimit.countNodeTests(view, admitted, 2 * view.nodeCount());
         ClusterView after = view;
         Set<String> served = new HashSet<>();
+        Set<String> outdated =
+                daemonSet.outdated().stream().map(PodState::name).collect(Collectors.toSet());
         for (PodState old : daemonSet.leaving()) {
-            if (isUnchanged(old, template)
+            if (!outdated.contains(old.name())
                     && old.node()
                             .map(view::node)
                             .filter(selecting.constraints().affinity()::matches)
@@ -143,12 +145,5 @@ record PlannedDaemons(PlannedAdmission admission, PlanObjections objections, Ste
                                     PlannedAdmission.CHANGE_POD_OR_RULE));
         }
         return after;
-    }
-
-    /** The controller pins each pod to its node, so the node affinity is not compared. */
-    private static boolean isUnchanged(PodState old, PodState template) {
-        return old.needs().resources().mayComeFrom(template.needs().resources())
-                && old.software().mayComeFrom(template.software())
-                && !old.differsFrom(template.with(next -> next.constraints = old.constraints()));
     }
 }

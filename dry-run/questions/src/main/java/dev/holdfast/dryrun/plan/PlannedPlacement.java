@@ -16,6 +16,7 @@ import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.ReasonCode;
+import dev.holdfast.reason.ShellCommand;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.UsableNodes;
@@ -388,6 +389,7 @@ final class PlannedPlacement {
         return ToDo.of(
                 "if %s may be down for that long, drain %s, and uncordon it when its maintenance is over"
                         .formatted(pod.name(), node),
+                ShellCommand.of("kubectl", "drain", node, "--ignore-daemonsets"),
                 Kubectl.uncordon(node));
     }
 

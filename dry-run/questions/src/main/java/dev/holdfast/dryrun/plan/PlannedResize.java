@@ -21,7 +21,6 @@ import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
 import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.manifest.Rollout;
-import dev.holdfast.view.pod.Software;
 import dev.holdfast.whatif.Successors;
 import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
@@ -68,13 +67,13 @@ final class PlannedResize {
     /**
      * Returns the view after all StatefulSets and operators of the scope have got their new pods.
      */
-    ClusterView of(ClusterView view, PlanScope scope) {
+    ClusterView of(ClusterView view, PlanScope scope, ManifestUpdates updates) {
         ClusterView scaled = view;
-        PlannedUpdate updates = new PlannedUpdate(situation, objections, stepLimit, view);
+        OmittedReplicas counts = new OmittedReplicas(situation, objections, stepLimit, view);
         for (StatefulSetState statefulSet : scope.statefulSets()) {
             stepLimit.countNewPods(statefulSet.template(), statefulSet.replicas());
             stepLimit.countNodeTests(scaled, statefulSet.template(), 0);
-            updates.check(statefulSet);
+            counts.check(statefulSet);
             List<PodState> leaving = ScaleDown.leaving(scaled, statefulSet, statefulSet.replicas());
             if (!leaving.isEmpty()) {
                 gone.addAll(leaving);
@@ -82,9 +81,17 @@ final class PlannedResize {
             }
             scaled =
                     WhatIf.scaled(
-                            restarted(scaled, statefulSet), statefulSet, statefulSet.replicas());
+                            scaled.applyEach(
+                                    updates.replacedBy(statefulSet),
+                                    old ->
+                                            new Change.PodPut(
+                                                    statefulSet.pod(
+                                                            old.ordinal().orElse(0)
+                                                                    - statefulSet.firstOrdinal()))),
+                            statefulSet,
+                            statefulSet.replicas());
         }
-        updates.finish();
+
         for (Rollout rollout : scope.rollouts()) {
             scaled = rolledOut(scaled, rollout);
         }
@@ -389,34 +396,5 @@ final class PlannedResize {
             }
         }
         return resizing;
-    }
-
-    /**
-     * Compares two pod templates. The stored one may lack the containers' settings, which the
-     * service does not read.
-     */
-    private static boolean isSame(PodState now, PodState applied) {
-        return now.equals(applied)
-                || now.equals(applied.with(pod -> pod.software = Software.UNREAD));
-    }
-
-    /**
-     * Makes all pods of a StatefulSet Pending if its template changes, since each is recreated and
-     * must find a node again.
-     */
-    private ClusterView restarted(ClusterView view, StatefulSetState statefulSet) {
-        @Nullable StatefulSetState now =
-                situation.view().owner(statefulSet.namespace(), statefulSet.name());
-        if (now == null || isSame(now.template(), statefulSet.template())) {
-            return view;
-        }
-        ClusterView restarted = view;
-        for (int i = 0; i < statefulSet.replicas(); i++) {
-            PodState pod = statefulSet.pod(i);
-            if (view.pod(pod.namespace(), pod.name()) != null) {
-                restarted = restarted.apply(new Change.PodPut(pod));
-            }
-        }
-        return restarted;
     }
 }

@@ -50,7 +50,16 @@ final class PlannedTemplates {
                                                         .with(any -> any.owner = pod.owner())),
                                         stored.template()))
                         .orElse(List.of());
-        return PodAdmission.admitted(view, pod, view.siblings(pod), injected);
+        // While the template keeps its rules, the old pods show all that admission adds.
+        boolean sameRules =
+                StatefulSetState.of(before, pod)
+                        .filter(stored -> stored.ownerKind().isEmpty())
+                        .flatMap(stored ->
+                                StatefulSetState.of(view, pod)
+                                        .filter(set -> !stored.placesOtherwise(set)))
+                        .isPresent();
+        return PodAdmission.admitted(
+                view, pod, (sameRules ? before : view).siblings(pod), injected);
     }
 
     /** Returns a pod of this workload as admission would change it. */

@@ -12,11 +12,9 @@ import dev.holdfast.status.StartTrouble;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.manifest.PlannedWorkload;
-import dev.holdfast.whatif.PodPlaces;
 import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,10 +28,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Plans the Deployments, DaemonSets, Jobs and Pods of a manifest. It creates their pods, and checks
- * that a rolling update would not hang. Workloads that belong to a database join the plan's scope,
- * and are placed and judged with its members. The others only need nodes, and are placed after the
- * members. Not thread-safe.
+ * Plans the Deployments, DaemonSets, Jobs and Pods of a manifest. It creates their pods. Workloads
+ * that belong to a database join the plan's scope, and are placed and judged with its members. The
+ * others only need nodes, and are placed after the members. Not thread-safe.
  */
 final class PlannedWorkloads {
     private final Situation situation;
@@ -90,13 +87,8 @@ final class PlannedWorkloads {
             for (ClaimState claim : workload.claims()) {
                 after = WhatIf.applied(after, new Change.ClaimPut(claim));
             }
-            if (workload.pods().stream().anyMatch(pod -> pod.node().isPresent())) {
-                objections.assume(
-                        "The running pods of %s stay: their images, requests and rules are the same."
-                                .formatted(workload.key()));
-            }
             Optional<String> tied =
-                    workload.surges() ? startBesideOld(after, workload) : Optional.empty();
+                    workload.surges() ? besideOldPod(after, workload) : Optional.empty();
             after =
                     after.applyEach(
                             workload.leaving(),
@@ -132,49 +124,13 @@ final class PlannedWorkloads {
         }
     }
 
-    /** Tries a rolling update, and returns the node where an old pod keeps its volume. */
-    private Optional<String> startBesideOld(ClusterView view, PlannedWorkload workload) {
+    /**
+     * Returns the node where an old pod keeps the volume that the first new pod needs meanwhile.
+     */
+    private Optional<String> besideOldPod(ClusterView view, PlannedWorkload workload) {
         PodState first = workload.pods().getFirst();
-        ClusterView without =
-                view.applyEach(
-                        workload.leaving(), pod -> new Change.PodGone(pod.namespace(), pod.name()));
-        if (!rolls(view, workload, workload.leaving()) && rolls(without, workload, List.of())) {
-            objections.addForPods(
-                    !first.needs().mayPreempt(),
-                    "the rolling update of %s would hang: a new pod %s while old ones run"
-                            .formatted(
-                                    workload.key(),
-                                    admission.refusal(view, first).isPresent()
-                                            ? "exceeds a ResourceQuota"
-                                            : "has no node"),
-                    Optional.of(ToDo.of("give it strategy: Recreate, or a maxUnavailable of 1")));
-            return Optional.empty();
-        }
         new PlannedVolumes(view, objections).doubtSharing(first, new NodeFit(view));
         return VolumeInUse.of(view, first).stream().findFirst().map(used -> used.node().name());
-    }
-
-    /**
-     * Returns whether each new pod gets a node during a rolling update with {@code maxUnavailable:
-     * 0}.
-     */
-    private boolean rolls(ClusterView view, PlannedWorkload workload, List<PodState> leaving) {
-        ClusterView step = view;
-        List<PodState> old = new ArrayList<>(leaving);
-        int missing = workload.pods().size();
-        for (PodState pod : workload.pods()) {
-            while (old.size() > missing) {
-                step = step.apply(new Change.PodGone(pod.namespace(), old.removeLast().name()));
-            }
-            stepLimit.countNodeTests(step, pod, 2 * step.nodeCount());
-            Optional<NodeState> node = PodPlaces.of(step, pod, situation.now()).likely();
-            if (node.isEmpty() || admission.refusal(step, pod).isPresent()) {
-                return false;
-            }
-            step = step.apply(new Change.PodPut(pod.runningOn(node.get().name())));
-            missing--;
-        }
-        return true;
     }
 
     /**
@@ -250,8 +206,7 @@ final class PlannedWorkloads {
     }
 
     /**
-     * Places the workloads that are not databases. If the manifest also has a database, doubts
-     * about a workload without claims do not count.
+     * Places the workloads that are not databases.
      *
      * @param open the view before any pod was placed
      * @param placed the view with the members on their nodes
@@ -304,8 +259,7 @@ final class PlannedWorkloads {
                     own.weaken();
                 }
             }
-            objections.adopt(
-                    own, workload.key(), failed || workload.hasClaims() || scope.isOnlyPlacement());
+            objections.adopt(own);
         }
         return members;
     }

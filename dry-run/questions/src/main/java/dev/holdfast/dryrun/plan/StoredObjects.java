@@ -9,6 +9,7 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.StorageClassState;
+import dev.holdfast.view.manifest.ChangedField;
 import dev.holdfast.view.pod.PodResources;
 import dev.holdfast.view.storage.AccessModes;
 import java.util.ArrayList;
@@ -119,7 +120,32 @@ record StoredObjects(ClusterView before, ClusterView after, PlanObjections objec
                 : !Objects.equals(stored, applied);
     }
 
+    /** Reports the changed fields of workloads and operators' resources that cannot be replayed. */
+    void check(List<ChangedField> fields) {
+        for (ChangedField field : fields) {
+            if (field.refused()) {
+                refuse(
+                        field.object(),
+                        "its " + field.path() + " cannot be changed",
+                        "leave the field as it is, or delete the object with --cascade=orphan first, which keeps its pods");
+            } else {
+                objections.doubtPodsLeftOut(
+                        "Holdfast does not know what the change of %s does to %s"
+                                .formatted(field.path(), field.object()),
+                        ToDo.of("try that change in a test cluster, and plan the rest without it"));
+            }
+        }
+    }
+
     private void check(StatefulSetState applied) {
+        if (after.listed()
+                .about(ListedFact.SetUpdate.class, applied.key())
+                .anyMatch(ListedFact.SetUpdate::recreates)) {
+            objections.notModelled("updateStrategy.type: Recreate of " + applied.key());
+            objections.helpIfUnknown(
+                    ToDo.of(
+                            "set updateStrategy.type: RollingUpdate; Recreate stops all pods at once"));
+        }
         @Nullable StatefulSetState stored = before.owner(applied.namespace(), applied.name());
         if (stored != null && differ(templates(stored), templates(applied))) {
             refuse(

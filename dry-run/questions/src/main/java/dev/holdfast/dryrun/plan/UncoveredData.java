@@ -4,6 +4,7 @@ import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
 import dev.holdfast.dryrun.plan.PlacementReview.GoalState;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
@@ -12,6 +13,7 @@ import dev.holdfast.view.Topology;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +22,7 @@ import java.util.Set;
 
 /**
  * Collects what the data of a manifest's Deployments survives where no policy or preset covers it.
- * That does not decide the verdict or the exit code, so the words of a yes must say it.
+ * Their goals are no rows of the answer, but count for its verdict.
  */
 final class UncoveredData {
     static final String SECOND_ZONE =
@@ -35,7 +37,8 @@ final class UncoveredData {
             String failure,
             GoalState state,
             boolean pinned,
-            boolean hasClaims,
+            Optional<String> otherClass,
+            Optional<ToDo> ifUnknown,
             boolean onlyZone) {
         String text() {
             return "the data of %s %s survive: %s"
@@ -47,10 +50,9 @@ final class UncoveredData {
     }
 
     private final List<Judged> goals = new ArrayList<>();
-    private final List<String> unjudged = new ArrayList<>();
 
     /** Adds a goal, with the view in which it was judged. */
-    void add(GoalChange goal, ClusterView view) {
+    void add(GoalChange goal, ClusterView view, PlannedCopies copies) {
         Optional<PodState> pod =
                 view.policy(goal.policy())
                         .flatMap(policy ->
@@ -60,7 +62,7 @@ final class UncoveredData {
                 view.nodeCount() > 1
                         && pod.filter(it -> view.matching(it.constraints().affinity()).length == 1)
                                 .isPresent();
-        boolean hasClaims = pod.filter(it -> it.claims().isEmpty()).isEmpty();
+        String failure = goal.survived().replace(Wording.AFTER_FAILOVER, "");
         boolean onlyZone =
                 goal.goal().contains(Domain.ZONE.name())
                         && view.nodes().stream()
@@ -76,13 +78,10 @@ final class UncoveredData {
                                         goal.survived(),
                                         state,
                                         pinned,
-                                        hasClaims,
+                                        pod.map(it -> StorageAdvice.otherClass(view, it, failure)),
+                                        StorageAdvice.ofUnknownPlace(
+                                                view, pod.stream().toList(), copies),
                                         onlyZone)));
-    }
-
-    /** Adds data that no goal can judge, as a clause. */
-    void addUnjudged(String why) {
-        unjudged.add(why);
     }
 
     /** Returns the workloads whose data was judged. */
@@ -94,37 +93,20 @@ final class UncoveredData {
         return goals.isEmpty();
     }
 
-    boolean fails() {
-        return goals.stream().anyMatch(goal -> goal.state.result() == Result.FAIL);
-    }
-
-    /** Returns a clause about the first goal or data that is unknown. */
-    Optional<String> doubt() {
-        return goals.stream()
-                .filter(goal -> goal.state.result() == Result.UNKNOWN)
-                .findFirst()
-                .map(Judged::text)
-                .or(() -> unjudged.stream().findFirst());
-    }
-
-    /**
-     * Returns a clause for each workload whose data may not survive. Those that fail come first.
-     */
-    List<String> risks() {
-        Set<String> seen = new LinkedHashSet<>();
-        List<String> risks = new ArrayList<>();
-        for (Judged goal :
-                goals.stream()
-                        .sorted(
-                                Comparator.comparing(
-                                                (Judged each) -> each.state.result() != Result.FAIL)
-                                        .thenComparing(Judged::onlyZone))
-                        .toList()) {
-            if (goal.state.result() != Result.HOLD && seen.add(goal.workload)) {
-                risks.add(goal.text());
-            }
-        }
-        return risks;
+    /** Adds an objection for each workload whose data may not survive. */
+    void objectTo(PlanObjections objections) {
+        Set<String> seen = new HashSet<>();
+        goals.stream()
+                .filter(goal -> goal.state.result() != Result.HOLD)
+                .sorted(
+                        Comparator.comparing((Judged each) -> each.state.result() != Result.FAIL)
+                                .thenComparing(Judged::onlyZone))
+                .filter(goal -> seen.add(goal.workload))
+                .forEach(goal -> {
+                    boolean fails = goal.state.result() == Result.FAIL;
+                    objections.add(
+                            fails, goal.text(), fails ? Optional.of(toDo(goal)) : goal.ifUnknown);
+                });
     }
 
     /** Returns the failures that the data of every workload survives. */
@@ -142,23 +124,17 @@ final class UncoveredData {
         return common;
     }
 
-    /** Names the fields to change for the first goal that fails. */
-    Optional<ToDo> toDo() {
-        return goals.stream()
-                .filter(goal -> goal.state.result() == Result.FAIL)
-                .min(Comparator.comparing(Judged::onlyZone))
-                .map(goal ->
-                        goal.onlyZone
-                                ? ToDo.of(SECOND_ZONE)
-                                : ToDo.of(
-                                        (goal.pinned
-                                                        ? "let nodeSelector and affinity allow more than one node, and "
-                                                        : "")
-                                                + (goal.hasClaims
-                                                        ? "set storageClassName to"
-                                                        : "keep the data in a PVC of")
-                                                + " a class whose volumes survive the loss of "
-                                                + goal.failure.replace(Wording.AFTER_FAILOVER, "")
-                                                + ". Data that exists must move to a new PVC"));
+    /** Names the fields to change for a goal that fails. */
+    private static ToDo toDo(Judged goal) {
+        return goal.onlyZone
+                ? ToDo.of(SECOND_ZONE)
+                : ToDo.of(
+                        (goal.pinned
+                                        ? "let nodeSelector and affinity allow more than one node, and "
+                                        : "")
+                                + goal.otherClass.orElse("use another StorageClass")
+                                + ". Data that exists must move to a new PVC. If this data does not matter, annotate the workload with "
+                                + WellKnown.DATA
+                                + "=none");
     }
 }

@@ -3,12 +3,14 @@ package dev.holdfast.dryrun.plan;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.policy.DataLocality;
+import dev.holdfast.policy.Domain;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.PodLocality;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -20,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,6 +46,7 @@ record WorstCopies(PlannedCopies copies) {
         if (ofPolicy.stream()
                 .noneMatch(volume ->
                         volume.hosts().isPresent()
+                                || volume.kind() == NewClaimVolumes.Kind.TWO_ZONES
                                 || volume.kind() == NewClaimVolumes.Kind.UNKNOWN)) {
             return Optional.of(Stream.empty());
         }
@@ -59,7 +63,7 @@ record WorstCopies(PlannedCopies copies) {
                                 .max()
                                 .orElse(1);
         copies.stepLimit().spend(placed.nodeCount());
-        List<NodeState> candidates = distinctNodes(placed, policy, placed.nodes(), losses);
+        List<NodeState> candidates = distinctNodes(placed, policy, placed.nodes(), losses, _ -> "");
         if (Math.pow(candidates.size(), losses) > MAX_CHOICES) {
             return Optional.empty();
         }
@@ -87,15 +91,27 @@ record WorstCopies(PlannedCopies copies) {
                                 .anyMatch(count -> count > 1)
                         ? List.of(false, true)
                         : List.of(false);
+        // Each zone may get the second copy of the regional disks.
+        Set<String> zones =
+                ofPolicy.stream()
+                                .anyMatch(volume -> volume.kind() == NewClaimVolumes.Kind.TWO_ZONES)
+                        ? WhatIf.valuesOf(placed, Domain.ZONE.name())
+                        : Set.of("");
         return Optional.of(
                 failures.flatMap(failure ->
                         ways.stream()
-                                .map(apart ->
-                                        packed(
-                                                placed,
-                                                ofPolicy,
-                                                node -> distance(node, gone, failure, domains),
-                                                apart))));
+                                .flatMap(apart ->
+                                        zones.stream()
+                                                .map(zone ->
+                                                        packed(
+                                                                placed,
+                                                                ofPolicy,
+                                                                node ->
+                                                                        distance(
+                                                                                node, gone, failure,
+                                                                                domains),
+                                                                apart,
+                                                                zone)))));
     }
 
     private static boolean isLocalByRule(ClusterView view, PolicyMembers policy, PodState pod) {
@@ -109,9 +125,15 @@ record WorstCopies(PlannedCopies copies) {
     /**
      * Returns at most {@code each} of the nodes that are alike for a policy: in their domains,
      * their members and the copies that they have or can take.
+     *
+     * @param further returns what else tells nodes apart
      */
     List<NodeState> distinctNodes(
-            ClusterView view, PolicyMembers policy, List<NodeState> nodes, int each) {
+            ClusterView view,
+            PolicyMembers policy,
+            List<NodeState> nodes,
+            int each,
+            Function<NodeState, Object> further) {
         List<PodState> members = ManifestAccounts.members(view, policy.policy());
         List<NewVolume> ofPolicy = copies.volumesOf(members);
         List<String> domains = PlannedCopies.domainKeys(policy);
@@ -149,7 +171,8 @@ record WorstCopies(PlannedCopies copies) {
                                                         .map(key ->
                                                                 node.labels().getOrDefault(key, ""))
                                                         .toList(),
-                                                contents.getOrDefault(node.name(), List.of())),
+                                                contents.getOrDefault(node.name(), List.of()),
+                                                further.apply(node)),
                                         1,
                                         Integer::sum)
                                 <= each)
@@ -182,12 +205,14 @@ record WorstCopies(PlannedCopies copies) {
      * @param distance ranks the nodes; the lowest gets a copy first
      * @param apart whether the volumes of one pod avoid each other. The pod then finds few nodes
      *     with all of them
+     * @param zone gets the second copy of each regional disk
      */
     private ClusterView packed(
             ClusterView placed,
             List<NewVolume> ofPolicy,
             ToDoubleFunction<NodeState> distance,
-            boolean apart) {
+            boolean apart,
+            String zone) {
         IdentityHashMap<CopyHosts, List<NodeState>> sorted = new IdentityHashMap<>();
         ClusterView after = placed;
         for (NewVolume volume : ofPolicy) {
@@ -197,6 +222,7 @@ record WorstCopies(PlannedCopies copies) {
                             after,
                             copies.stepLimit(),
                             false,
+                            Comparator.comparing(other -> !other.equals(zone)),
                             (hosts, home) ->
                                     last(
                                             avoided,

@@ -25,6 +25,8 @@ record YesClause(
         List<String> outages,
         Set<String> uncovered,
         List<String> withData) {
+    static final String NO_WORSE = "every member has a node, and the drain makes no goal worse";
+
     /** Names lost domains for people, such as "zone a and node b1". */
     static String named(List<String> lose) {
         return String.join(" and ", lose).replace('=', ' ');

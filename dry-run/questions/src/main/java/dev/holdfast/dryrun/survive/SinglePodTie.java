@@ -5,6 +5,7 @@ import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.NodeSize;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.Copies;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatefulSetState;
 import java.util.List;
@@ -21,8 +22,19 @@ final class SinglePodTie {
     static Optional<String> of(ClusterView view, PodState pod) {
         return StatefulSetState.namedNode(view, pod)
                 .map(_ -> "its template has a nodeName")
+                .or(() -> ofPin(view, pod))
                 .or(() -> ofLostVote(view, pod))
                 .or(() -> ofSize(view, pod));
+    }
+
+    private static Optional<String> ofPin(ClusterView view, PodState pod) {
+        return DataVolume.allOf(view, pod).stream()
+                .filter(data ->
+                        data.isPinned()
+                                && data.copies() instanceof Copies.Listed listed
+                                && listed.system().equalsIgnoreCase("longhorn"))
+                .findFirst()
+                .map(_ -> "its volume has dataLocality: strict-local");
     }
 
     private static Optional<String> ofLostVote(ClusterView view, PodState pod) {

@@ -53,7 +53,11 @@ final class BudgetHoldTest {
                         budgets,
                         NamespaceScope.ALL);
         DrainCheck check = DrainCheck.ofNode(situation, Databases.without(cluster.view()), node);
-        assertThat(check.answer().allowed()).as("no budget changes the answer").isTrue();
+        assertThat(check.answer().allowed())
+                .as("only a budget that never allows the eviction is a no")
+                .isEqualTo(
+                        DrainCheckJson.of(check).budgets().stream()
+                                .noneMatch(hold -> hold.cause().matches("never|several")));
         return check;
     }
 
@@ -71,7 +75,7 @@ final class BudgetHoldTest {
 
         assertThat(DrainCheckText.of(check, true).text())
                 .startsWith(
-                        "b1 may be drained.\n  warning: PodDisruptionBudget db/web never allows")
+                        "b1 must not be drained:\n  HF4007: PodDisruptionBudget db/web never allows")
                 .contains("\n    kubectl edit pdb web -n db\n");
         assertThat(DrainCheckJson.of(check).budgets())
                 .containsExactly(
@@ -92,7 +96,12 @@ final class BudgetHoldTest {
                         mine.status(),
                         true);
 
-        assertThat(drain("b1", DisruptionBudgets.of(List.of(owned))).warnings())
+        assertThat(
+                        drain("b1", DisruptionBudgets.of(List.of(owned)))
+                                .answer()
+                                .reasons()
+                                .getFirst()
+                                .fixes())
                 .singleElement()
                 .asString()
                 .contains("an operator keeps this PDB")

@@ -36,7 +36,11 @@ final class DrainReviewTest extends Planned {
         cluster.db("db-0@a1", "db-1@a2", "db-2@b1");
 
         assertThat(drain("c1"))
-                .startsWith("No: `lose 1 zone` of db/db fails already: without zone a");
+                .isEqualTo("Yes: every member has a node, and the drain makes no goal worse.");
+        assertThat(answer(spec(Optional.empty(), List.of("c1"), List.of())).notes())
+                .anyMatch(note ->
+                        note.startsWith(
+                                "`lose 1 zone` of db/db fails already, and the drain makes it no worse"));
     }
 
     private Status ofAll(List<String> drain, List<String> lose) {
@@ -92,7 +96,7 @@ final class DrainReviewTest extends Planned {
         Status drained = ofAll(List.of("a1", "a2", "a3"), List.of());
 
         assertThat(lost.verdict()).isEqualTo(Verdict.YES);
-        assertThat(lost.notes()).singleElement().asString().contains("a second failure afterwards");
+        assertThat(lost.notes()).singleElement().asString().contains("a second one afterwards");
         assertThat(drained.verdict()).isEqualTo(Verdict.NO);
         assertThat(drained.notes().getLast()).contains("plan --lose", "belongs to no zone");
     }

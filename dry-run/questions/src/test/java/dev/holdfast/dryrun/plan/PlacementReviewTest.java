@@ -265,15 +265,6 @@ final class PlacementReviewTest extends Planned {
     }
 
     @Test
-    void membersWhoseTemplateGrowsNeedRoomAgain() {
-        cluster.db("db-0@a1", "db-1@b1", "db-2@c1").put(set(3, ONE_CPU));
-
-        assertThat(answer(NOTHING, set(3, requesting(Map.of("cpu", 5000L)))))
-                .extracting(Status::verdict)
-                .isEqualTo(Verdict.NO);
-    }
-
-    @Test
     void moreReplicasThanZonesAreJudgedByThePolicy() {
         cluster.db("db-0@a1", "db-1@b1", "db-2@c1").put(set(3, ONE_CPU));
 

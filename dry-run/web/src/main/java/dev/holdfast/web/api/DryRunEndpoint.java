@@ -84,9 +84,18 @@ public final class DryRunEndpoint implements PlacementReviews.RunningCluster {
     }
 
     @Override
-    public List<ListedFact> admission(Set<String> namespaces) {
+    public List<ListedFact> forManifest(Set<String> namespaces, Set<String> kinds) {
         try {
-            return source.admission(namespaces);
+            return source.forManifest(namespaces, kinds);
+        } catch (Snapshot.NotKnown e) {
+            throw new RefusedReview(FailureStatus.UNAVAILABLE, String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public Situation withBudgets() {
+        try {
+            return source.withBudgets(source.read()).questions().situation();
         } catch (Snapshot.NotKnown e) {
             throw new RefusedReview(FailureStatus.UNAVAILABLE, String.valueOf(e.getMessage()));
         }

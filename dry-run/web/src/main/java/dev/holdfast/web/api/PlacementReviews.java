@@ -60,8 +60,16 @@ public final class PlacementReviews {
     public interface RunningCluster {
         Situation read();
 
-        /** Returns what admission reads in some namespaces, where {@link #read} leaves it out. */
-        default List<ListedFact> admission(Set<String> namespaces) {
+        /** Returns the cluster with its PodDisruptionBudgets, which only a drain needs. */
+        default Situation withBudgets() {
+            return read();
+        }
+
+        /**
+         * Returns what admission reads in some namespaces, and the stored objects of some kinds,
+         * where {@link #read} leaves them out.
+         */
+        default List<ListedFact> forManifest(Set<String> namespaces, Set<String> kinds) {
             return List.of();
         }
     }
@@ -214,7 +222,9 @@ public final class PlacementReviews {
         MemoryWatch memory = new MemoryWatch(memoryIsLow);
         memory.check();
         Situation situation =
-                spec.state().map(state -> inline(state, problems)).orElseGet(live::read);
+                spec.state()
+                        .map(state -> inline(state, problems))
+                        .orElseGet(spec.drain().isEmpty() ? live::read : live::withBudgets);
         Optional<String> usual =
                 namespace.or(() -> Optional.of(form.namespace).filter(name -> !name.isEmpty()));
         Manifests applied = applied(spec, usual, situation, problems);
@@ -234,9 +244,11 @@ public final class PlacementReviews {
                 Set<String> concerned = namespaces(applied);
                 namespace.ifPresent(concerned::add);
                 situation =
-                        situation.with(List.of(new Change.ListedPut(live.admission(concerned))));
-                // A namespace's node selector tells whether the running pods have the manifest's
-                // template.
+                        situation.with(
+                                List.of(
+                                        new Change.ListedPut(
+                                                live.forManifest(concerned, applied.kinds()))));
+                // These tell whether the running pods have the manifest's template.
                 applied = applied(spec, usual, situation, problems);
             }
         }

@@ -117,10 +117,12 @@ public record Snapshot(Questions questions, String about, NamespaceScope coverag
         }
 
         /**
-         * Returns the LimitRanges, quotas and PriorityClasses for some namespaces, where {@link
-         * #read} leaves them out. It may wait for the API server.
+         * Returns what a plan needs of some namespaces, where {@link #read} leaves it out:
+         * LimitRanges, quotas, PriorityClasses, and the stored objects of a manifest's kinds. It
+         * may wait for the API server.
          */
-        default List<ListedFact> admission(Set<String> namespaces) throws NotKnown {
+        default List<ListedFact> forManifest(Set<String> namespaces, Set<String> kinds)
+                throws NotKnown {
             return List.of();
         }
     }

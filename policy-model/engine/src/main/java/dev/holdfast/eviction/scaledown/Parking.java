@@ -187,6 +187,7 @@ public final class Parking {
                 || remedy instanceof Remedy.Uncordon
                 || remedy instanceof Remedy.AddNode
                 || remedy instanceof Remedy.MoveVolume
+                || remedy instanceof StorageRemedy.Unpin
                 || remedy instanceof Remedy.CopyVolumes
                 || remedy instanceof StorageRemedy.AwaitMove
                 || remedy instanceof StorageRemedy.CordonToMove

@@ -40,7 +40,9 @@ public final class CopyMoves {
                 @Nullable VolumeState volume = data.volume();
                 if (volume != null && isNeededOn(view, volume, node)) {
                     if (data.isPinned()) {
-                        return new Remedy.MoveVolume(pod.name());
+                        return new StorageRemedy.Unpin(
+                                "PVC " + pod.namespace() + "/" + data.mount().claim(),
+                                listed(volume).system());
                     }
                     needed.add(volume);
                 }

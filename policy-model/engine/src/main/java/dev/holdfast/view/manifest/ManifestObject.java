@@ -11,9 +11,16 @@ import java.util.Optional;
  * @param name with its namespace, if its kind has one
  * @param pod for an unplanned workload, its template as far as that is known
  * @param nfsMounts for a workload, the names of the volumes that mount NFS without a claim
+ * @param harmless for an object that was not rendered, whether it equals the stored one, or its
+ *     annotation says that it has no data
  */
 public record ManifestObject(
-        String kind, String name, Use use, Optional<PodState> pod, List<String> nfsMounts) {
+        String kind,
+        String name,
+        Use use,
+        Optional<PodState> pod,
+        List<String> nfsMounts,
+        boolean harmless) {
     /** What the dry run did with an object. The names appear in the answer. */
     public enum Use {
         /** Its pods get nodes. */
@@ -28,6 +35,11 @@ public record ManifestObject(
 
     /** Returns this object with another use. */
     public ManifestObject as(Use other) {
-        return new ManifestObject(kind, name, other, pod, nfsMounts);
+        return new ManifestObject(kind, name, other, pod, nfsMounts, harmless);
+    }
+
+    /** Returns this object, which was not rendered, as one that need not be. */
+    public ManifestObject asHarmless() {
+        return new ManifestObject(kind, name, use, Optional.empty(), nfsMounts, true);
     }
 }

@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
  * @param leaving the running pods that are replaced or removed. Their claims stay
  * @param surges whether the first new pod must start while all of those still run; for a DaemonSet,
  *     each new pod
- * @param rolling the pace of a Deployment whose old pods run beside the new ones
+ * @param outdated for a DaemonSet, the running pods that are replaced
  * @param passing whether its pods run to completion, as a Job's do, so that they take no room for
  *     long
  * @param daemon for a DaemonSet, its pod for any node. {@code leaving} then has all its pods, also
@@ -28,12 +28,9 @@ public record PlannedWorkload(
         List<ClaimState> claims,
         List<PodState> leaving,
         boolean surges,
-        Optional<RollingUpdate> rolling,
+        List<PodState> outdated,
         boolean passing,
         Optional<PodState> daemon) {
-    /** A Deployment's {@code strategy.rollingUpdate}, in pods. */
-    public record RollingUpdate(int maxSurge, int maxUnavailable) {}
-
     /** Returns this workload with each pod changed. */
     public PlannedWorkload withPods(UnaryOperator<PodState> change) {
         return new PlannedWorkload(
@@ -43,7 +40,7 @@ public record PlannedWorkload(
                 claims,
                 leaving,
                 surges,
-                rolling,
+                outdated,
                 passing,
                 daemon);
     }

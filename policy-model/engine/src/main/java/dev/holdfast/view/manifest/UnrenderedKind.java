@@ -8,12 +8,12 @@ import java.util.stream.Stream;
  * nothing itself, so its answer names them and says how to render them.
  */
 public enum UnrenderedKind {
-    HelmRelease(".fluxcd.io", "helm template NAME CHART -n NAMESPACE -f VALUES"),
+    HelmRelease("helm.toolkit.fluxcd.io", "helm template NAME CHART -n NAMESPACE -f VALUES"),
     /** A chart that k3s or RKE2 installs. */
     HelmChart("helm.cattle.io", "helm template NAME CHART -n NAMESPACE -f VALUES"),
     /** A Kustomization of Flux, or Kustomize's own file. */
     Kustomization(
-            "kustomize.",
+            "kustomize.toolkit.fluxcd.io",
             "flux build kustomization NAME --path FOLDER --kustomization-file FILE --dry-run"),
     Application("argoproj.io", "argocd app manifests NAME"),
     ApplicationSet("argoproj.io", "argocd app manifests NAME"),
@@ -24,17 +24,26 @@ public enum UnrenderedKind {
     /** A chart that Fleet installs. */
     HelmOp("fleet.cattle.io", "helm template NAME CHART -n NAMESPACE -f VALUES");
 
-    private final String inGroup;
+    private final String group;
     private final String command;
 
-    UnrenderedKind(String inGroup, String command) {
-        this.inGroup = inGroup;
+    UnrenderedKind(String group, String command) {
+        this.group = group;
         this.command = command;
     }
 
     /** Whether an object of this API group and kind is one. */
     public static boolean has(String group, String kind) {
-        return of(kind).filter(found -> group.contains(found.inGroup)).isPresent();
+        return of(kind).filter(found ->
+                        group.equals(found.group)
+                                || (found == HelmRelease && group.endsWith(".fluxcd.io"))
+                                || (found == Kustomization && group.startsWith("kustomize.")))
+                .isPresent();
+    }
+
+    /** The API group in which a cluster stores it. */
+    public String group() {
+        return group;
     }
 
     /** Returns the one of this name. Other API groups may have a kind of the same name. */

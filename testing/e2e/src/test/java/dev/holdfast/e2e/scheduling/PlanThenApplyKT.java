@@ -19,16 +19,19 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Plans a manifest and applies it. The pods start if and only if the plan said so, and {@code
- * survive} agrees about each goal.
+ * survive} agrees about each goal. It also plans edits of workloads that run; see {@link
+ * UpdateTrial}.
  */
 @ControlPlane(nodeMonitorGracePeriodSeconds = 300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -117,7 +120,7 @@ final class PlanThenApplyKT {
                 }
             }
         } finally {
-            empty(namespace);
+            empty(cluster, namespace);
         }
     }
 
@@ -126,6 +129,51 @@ final class PlanThenApplyKT {
     @MethodSource("mixes")
     void soItDoesForRandomManifests(PlanCase scenario, @TempDir Path folder) throws IOException {
         theClusterDoesWhatThePlanSaid(scenario, folder);
+    }
+
+    @Test
+    void aNewImageGetsNoYesWhileAMemberIsDown() {
+        UpdateTrial.Outcome outcome =
+                new UpdateTrial(cluster, RunningWorkload.etcd("Parallel", "db-0"))
+                        .replacing("v3.6.0", "v3.6.1");
+
+        assertThat(outcome.fault()).isPresent();
+        assertThat(outcome.summary()).startsWith("No:").contains("db-0");
+    }
+
+    @Test
+    void aNewVariableHangsARollingUpdate() {
+        UpdateTrial.Outcome outcome =
+                new UpdateTrial(cluster, RunningWorkload.web(1, true, "{type: RollingUpdate}"))
+                        .replacing("value: info", "value: debug");
+
+        assertThat(outcome.fault()).contains("the update does not end");
+        assertThat(outcome.summary()).startsWith("No: the rolling update");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"v3.6.0, v3.6.0", "v3.6.0, v3.6.1"})
+    void anUnchangedManifestAndANewImageGetAYes(String old, String next) {
+        UpdateTrial.Outcome outcome =
+                new UpdateTrial(cluster, RunningWorkload.etcd("OrderedReady")).replacing(old, next);
+
+        assertThat(outcome.fault()).isEmpty();
+        assertThat(outcome.summary()).startsWith("Yes:");
+    }
+
+    @Test
+    void noRandomEditGetsAFalseYes() {
+        UpdateTrial.ofSeeds(cluster, LongStream.rangeClosed(1, 10), RunningWorkload::any);
+    }
+
+    @Tag("full")
+    @Test
+    void norDoesAnyOfManyEdits() {
+        long first = Long.getLong("holdfast.seed", 1);
+        UpdateTrial.ofSeeds(
+                cluster,
+                LongStream.range(first, first + Long.getLong("holdfast.edits", 200)),
+                RunningWorkload::any);
     }
 
     private int wantedPods(String namespace) {
@@ -225,7 +273,7 @@ final class PlanThenApplyKT {
                 .anyMatch(event -> event.getReason().startsWith("Failed"));
     }
 
-    private void empty(String namespace) {
+    static void empty(Cluster cluster, String namespace) {
         cluster.client().namespaces().withName(namespace).delete();
         var pods = cluster.client().pods().inNamespace(namespace);
         cluster.await(
