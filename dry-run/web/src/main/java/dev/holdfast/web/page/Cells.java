@@ -3,6 +3,7 @@ package dev.holdfast.web.page;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.status.DatabaseHealth;
+import java.util.Optional;
 
 /** What is said in a word, a sign and a colour. */
 final class Cells {
@@ -60,9 +61,9 @@ final class Cells {
     }
 
     /** Whether a member runs, after a loss or now. */
-    static Html running(boolean running, boolean wiped, boolean lost) {
-        if (lost || !running) {
-            return Tone.BAD.say(lost ? "lost" : "does not run");
+    static Html running(boolean running, boolean wiped, Optional<String> loss) {
+        if (loss.isPresent() || !running) {
+            return Tone.BAD.say(loss.orElse("does not run"));
         }
         return wiped ? Tone.POOR.say("runs, but its disk may be wiped") : Tone.GOOD.say("runs");
     }

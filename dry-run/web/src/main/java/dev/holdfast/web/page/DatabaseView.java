@@ -18,6 +18,8 @@ import dev.holdfast.status.Remark;
 import dev.holdfast.status.RoleCondition;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +40,7 @@ record DatabaseView(OverviewCache.Known known, Database database, Optional<Simul
 
     Html content() {
         Survive survive = known.survive(database.policy());
+        ClusterView after = afterLoss();
         return Html.all(
                 Html.of(
                         "<p class=\"path\"><a href=\"./\">Overview</a> /"
@@ -46,12 +49,12 @@ record DatabaseView(OverviewCache.Known known, Database database, Optional<Simul
                         name().namespace(),
                         headline()),
                 lead(),
-                map(),
+                map(after),
                 Html.all(survive.roles().stream().map(role -> role(role, survive.roles().size()))),
                 notes(survive.reporterHint().stream().toList()),
                 storage(survive.storage()),
                 fencing(survive.held()),
-                members(),
+                members(after),
                 waiting());
     }
 
@@ -89,7 +92,9 @@ record DatabaseView(OverviewCache.Known known, Database database, Optional<Simul
     }
 
     static Html notes(List<String> notes) {
-        return Html.all(notes.stream().map(note -> Html.of("<p class=\"note\">{}</p>\n", note)));
+        return Html.all(
+                notes.stream()
+                        .map(note -> Html.of("<p class=\"note\">{}</p>\n", Html.prose(note))));
     }
 
     /** What to know about a suggestion comes before its commands. */
@@ -148,31 +153,28 @@ record DatabaseView(OverviewCache.Known known, Database database, Optional<Simul
         return name().namespace() + "/" + member.pod();
     }
 
-    private Html map() {
+    /** Returns the cluster without the zone or node that is taken away. */
+    private ClusterView afterLoss() {
+        return lost.map(loss ->
+                        WhatIf.lost(
+                                view(),
+                                view().nodes().stream()
+                                        .filter(node ->
+                                                loss.takes(node.name(), PlacementMap.zoneOf(node)))
+                                        .toList()))
+                .orElse(view());
+    }
+
+    private Html map(ClusterView after) {
         PlacementMap map =
                 new PlacementMap(
-                                view(),
+                                after,
                                 database.members().stream()
                                         .map(member ->
-                                                MapPod.of(view(), key(member))
-                                                        .atRiskIf(database.isAtRisk())
-                                                        .lostIf(
-                                                                lost.filter(loss ->
-                                                                                loss.takes(
-                                                                                        member
-                                                                                                .node(),
-                                                                                        member
-                                                                                                .zone()))
-                                                                        .isPresent())),
+                                                MapPod.of(after, key(member))
+                                                        .atRiskIf(database.isAtRisk())),
                                 PlacementMap.LARGE)
-                        .without(
-                                node ->
-                                        lost.filter(loss ->
-                                                        loss.takes(
-                                                                node.name(),
-                                                                PlacementMap.zoneOf(node)))
-                                                .isPresent(),
-                                "lost")
+                        .without(NodeState::isLostInSimulation, "lost")
                         .withZoneLinks(this::zoneLink);
         return Html.of(
                 "<div id=\"members\">\n{}{}</div>\n",
@@ -187,13 +189,13 @@ record DatabaseView(OverviewCache.Known known, Database database, Optional<Simul
                 : new PlacementMap.Link("Lose this zone", name().url(loss));
     }
 
-    private Html members() {
+    private Html members(ClusterView after) {
         return Html.all(
                 new Html("<h2>Members</h2>\n"),
                 Html.table(
                         "Members",
                         List.of("Member", "State", "Zone", "Where"),
-                        database.members().stream().map(this::member)));
+                        database.members().stream().map(member -> member(member, after))));
     }
 
     private Html comparison(SimulatedLoss loss) {
@@ -227,7 +229,7 @@ record DatabaseView(OverviewCache.Known known, Database database, Optional<Simul
                 .map(node -> node.leaves(database));
     }
 
-    private Html member(Member member) {
+    private Html member(Member member, ClusterView after) {
         return Html.of(
                 "<tr><th scope=\"row\"><a href=\"{}\">{}</a></th><td>{}</td><td>{}</td><td>{}</td></tr>\n",
                 MapPod.url(key(member)),
@@ -235,7 +237,7 @@ record DatabaseView(OverviewCache.Known known, Database database, Optional<Simul
                 Cells.running(
                         member.running(),
                         MapPod.isWiped(view(), key(member)),
-                        lost.filter(loss -> loss.takes(member.node(), member.zone())).isPresent()),
+                        MapPod.of(after, key(member)).loss()),
                 member.zone(),
                 member.node().isEmpty()
                         ? "on no node"

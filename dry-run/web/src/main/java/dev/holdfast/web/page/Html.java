@@ -30,6 +30,11 @@ record Html(String markup) {
         return new Html(markup.append(template, from, template.length()).toString());
     }
 
+    /** A sentence, in which backticks mark code as they do on the command line. */
+    static Html prose(String text) {
+        return new Html(escaped(text).replaceAll("`([^`]+)`", "<code>$1</code>"));
+    }
+
     /** One after the other. */
     static Html all(Stream<Html> parts) {
         return new Html(parts.map(Html::markup).collect(Collectors.joining()));

@@ -46,6 +46,11 @@ record Layout(boolean signsIn) {
         return reply(200, "ok", tab, title, content, Optional.of(about));
     }
 
+    /** A page that says nothing about the cluster. */
+    Reply text(String title, Html content) {
+        return reply(200, "ok", Tab.NONE, title, content, Optional.empty());
+    }
+
     /** Returns the page of the dry run. It is never reloaded, which would lose the user's text. */
     Reply form(Optional<FailureStatus> failure, Html content) {
         return reply(
@@ -89,9 +94,10 @@ record Layout(boolean signsIn) {
                         <a class="brand" href="./"><img src="./icon.svg" alt="" width="22" height="22">Holdfast</a>
                         <nav aria-label="Pages">{}{}{}</nav>
                         {}</header>
+                        <p id="state" role="status"></p>
                         <main id="main" tabindex="-1">
                         {}</main>
-                        <footer><p id="about">{}</p><p id="state" role="status"></p></footer>
+                        <footer><p id="about">{}</p></footer>
                         </body>
                         </html>
                         """,

@@ -38,6 +38,16 @@ final class LocalityView {
                 : Optional.empty();
     }
 
+    /** Returns the list for one pod, if it is away from its data. */
+    static Optional<Locality> ofRemotePod(Questions cluster, String key) {
+        try {
+            return Optional.of(cluster.locality(key::equals, _ -> true))
+                    .filter(answer -> answer.pods().stream().anyMatch(pod -> pod.place().isAway()));
+        } catch (Unanswerable _) {
+            return Optional.empty();
+        }
+    }
+
     private static Optional<Locality> ask(Questions cluster, String namespace) {
         try {
             return Optional.of(cluster.locality(namespace, MOST_ROWS))

@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,9 @@ record MapPod(
         State state,
         String remark,
         Optional<String> nearestCopy) {
+    private static final String LOST = "lost";
+    private static final String VOLUME_LOST = "volume lost";
+
     /** What the colour of a pod says, from the most urgent. The style sheet has these names. */
     enum State {
         risk("its data is at risk"),
@@ -89,6 +93,12 @@ record MapPod(
                         .toList();
         Optional<NodeState> home = node.map(view::node).filter(NodeState::ready);
         Optional<String> nearest = home.flatMap(its -> nearestCopy(view, volumes, its));
+        if (node.map(view::node).filter(NodeState::isLostInSimulation).isPresent()) {
+            return new MapPod(key, node, copies, State.pending, LOST, Optional.empty());
+        }
+        if (node.isPresent() && hasLostVolume(view, copies)) {
+            return new MapPod(key, node, copies, State.pending, VOLUME_LOST, Optional.empty());
+        }
         if (node.isEmpty() || !change.isEmpty()) {
             return new MapPod(
                     key,
@@ -123,9 +133,26 @@ record MapPod(
                 nearest);
     }
 
-    /** Returns this pod as it is after a simulated loss of its node. */
-    MapPod lostIf(boolean lost) {
-        return lost ? new MapPod(key, node, copies, State.pending, "lost", Optional.empty()) : this;
+    /** Whether a simulated loss has taken the last current copy of a volume. */
+    private static boolean hasLostVolume(ClusterView view, List<CopyOn> copies) {
+        return copies.stream().collect(Collectors.groupingBy(CopyOn::volume)).values().stream()
+                .anyMatch(its ->
+                        its.stream()
+                                        .noneMatch(copy ->
+                                                copy.shape == Shape.current
+                                                        || copy.shape == Shape.unknown)
+                                && its.stream().anyMatch(copy -> isLost(view, copy.node)));
+    }
+
+    private static boolean isLost(ClusterView view, String node) {
+        return Optional.ofNullable(view.node(node))
+                .filter(NodeState::isLostInSimulation)
+                .isPresent();
+    }
+
+    /** Returns what a simulated loss has taken from this pod, if that stops it. */
+    Optional<String> loss() {
+        return Optional.of(remark).filter(_ -> remark.equals(LOST) || remark.equals(VOLUME_LOST));
     }
 
     /** Returns this pod as a member of a database that is down, or does not survive a failure. */
@@ -181,11 +208,19 @@ record MapPod(
         Shape shape =
                 volume.attributes().containsKey(WellKnown.WIPED) ? Shape.unknown : Shape.current;
         return DataVolume.nodesWithDisk(view, volume).stream()
-                .map(node -> new CopyOn(node.name(), shape, volume.name(), Optional.empty()));
+                .map(node ->
+                        new CopyOn(
+                                node.name(),
+                                node.isLostInSimulation() ? Shape.stale : shape,
+                                volume.name(),
+                                Optional.empty()));
     }
 
     /** Longhorn goes on calling a copy rebuilding after its node has died. */
     private static Shape shape(ClusterView view, Copy copy) {
+        if (isLost(view, copy.node())) {
+            return Shape.stale;
+        }
         if (copy.state() == Copy.State.Rebuilding) {
             return Optional.ofNullable(view.node(copy.node())).map(NodeState::ready).orElse(true)
                     ? Shape.rebuilding

@@ -7,8 +7,10 @@ import dev.holdfast.dryrun.overview.Overview;
 import dev.holdfast.dryrun.overview.Overview.OfNode;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.reason.Reason;
+import dev.holdfast.view.ClusterView;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -18,7 +20,12 @@ import java.util.function.Predicate;
  * @param waves the section about nodes that go together
  * @param everyPod whether the pods of all namespaces were read
  */
-record NodesView(Overview overview, Map<String, DrainCheck> drains, Html waves, boolean everyPod) {
+record NodesView(
+        ClusterView view,
+        Overview overview,
+        Map<String, DrainCheck> drains,
+        Html waves,
+        boolean everyPod) {
     /** What is unknown comes first. */
     String answer() {
         int all = overview.nodes().size();
@@ -88,9 +95,14 @@ record NodesView(Overview overview, Map<String, DrainCheck> drains, Html waves, 
 
     private Html row(OfNode node) {
         return Html.of(
-                "<tr><th scope=\"row\"><a href=\"{}\">{}</a></th><td>{}</td><td>{}{}</td><td>{}</td></tr>\n",
+                "<tr><th scope=\"row\"><a href=\"{}\">{}</a>{}</th><td data-column=\"Zone\">{}</td><td data-column=\"May be drained\">{}{}</td><td data-column=\"If it fails\">{}</td></tr>\n",
                 NodeView.url(node.name()),
                 node.name(),
+                Optional.ofNullable(view.node(node.name()))
+                        .map(PlacementMap::condition)
+                        .filter(condition -> !condition.isEmpty())
+                        .map(condition -> Html.of("<small>{}</small>", condition))
+                        .orElse(Html.NONE),
                 node.zone().isEmpty() ? "unknown" : node.zone(),
                 Cells.result(drain(node).answer().result()),
                 why(drain(node)),
@@ -123,7 +135,7 @@ record NodesView(Overview overview, Map<String, DrainCheck> drains, Html waves, 
     private static Html reason(Reason reason) {
         return Html.of(
                 "<p>{}.{} ({})</p>",
-                reason.message(),
+                Html.prose(reason.message()),
                 reason.fixes().isEmpty()
                         ? ""
                         : " To do: " + String.join("; ", reason.fixes()) + ".",

@@ -32,12 +32,14 @@ final class OverviewCache {
      * A snapshot, with its overview. Advice and drain checks are made when a page first shows them.
      */
     static final class Known {
+        private final Snapshot.Source source;
         private final Snapshot snapshot;
         private final Overview overview;
         private final Map<String, Survive> details = new ConcurrentHashMap<>();
         private @Nullable Map<String, DrainCheck> drains;
 
-        private Known(Snapshot snapshot) {
+        private Known(Snapshot.Source source, Snapshot snapshot) {
+            this.source = source;
             this.snapshot = snapshot;
             this.overview = snapshot.questions().overview();
         }
@@ -51,9 +53,9 @@ final class OverviewCache {
         }
 
         /** Whether each node may be drained. Only the page of the nodes asks. */
-        synchronized Map<String, DrainCheck> drains() {
+        synchronized Map<String, DrainCheck> drains() throws Snapshot.NotKnown {
             if (drains == null) {
-                drains = snapshot.questions().drainOfEachNode();
+                drains = source.withBudgets(snapshot).questions().drainOfEachNode();
             }
             return drains;
         }
@@ -76,7 +78,7 @@ final class OverviewCache {
         if (known == null || now - readAt > fresh.toNanos()) {
             Snapshot snapshot = source.read();
             if (known == null || known.snapshot() != snapshot) {
-                known = new Known(snapshot);
+                known = new Known(source, snapshot);
             }
             last = known;
             readAt = clock.getAsLong();

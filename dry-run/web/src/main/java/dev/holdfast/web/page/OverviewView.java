@@ -12,8 +12,10 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,6 +54,18 @@ record OverviewView(
 
     /** The most important sentence first. */
     List<String> answer() {
+        if (!namespace.isEmpty()
+                && databases().isEmpty()
+                && replicated().isEmpty()
+                && unjudged().isEmpty()) {
+            return Stream.concat(
+                            Stream.of(
+                                    "Holdfast knows no database in the namespace "
+                                            + namespace
+                                            + "."),
+                            leftOut.stream())
+                    .toList();
+        }
         OverviewHeadline headline =
                 new OverviewHeadline(
                         databases(),
@@ -97,6 +111,11 @@ record OverviewView(
     Html content(ClusterView view) {
         List<String> answer = answer();
         return Html.all(
+                namespace.isEmpty()
+                        ? Html.NONE
+                        : Html.of(
+                                "<p class=\"path\"><a href=\"./\">Overview</a> / only the namespace {}</p>\n",
+                                namespace),
                 Html.of("<h1>{}</h1>\n", answer.getFirst()),
                 answer.size() == 1
                         ? Html.NONE
@@ -105,6 +124,7 @@ record OverviewView(
                                 String.join(" ", answer.subList(1, answer.size()))),
                 new CausesView(databases(), new RiskCauses(view, overview.zones())).html(),
                 mapAndTable(view),
+                namespaces(),
                 notes(),
                 locality.map(LocalityView::table).orElse(Html.NONE));
     }
@@ -122,6 +142,24 @@ record OverviewView(
         return Html.of(
                 "<div class=\"overview\">\n{}</div>\n",
                 large ? Html.all(table, map(view)) : Html.all(map(view), table));
+    }
+
+    private Html namespaces() {
+        Map<String, String> urls = new TreeMap<>();
+        databases().stream()
+                .map(one -> DatabaseName.of(one.policy()))
+                .forEach(name -> urls.put(name.namespace(), name.namespaceUrl()));
+        return urls.size() < 2
+                ? Html.NONE
+                : Html.of(
+                        "<details class=\"links\"><summary>Show one namespace</summary>\n{}</details>\n",
+                        Html.all(
+                                urls.entrySet().stream()
+                                        .map(each ->
+                                                Html.of(
+                                                        "<a href=\"{}\">{}</a> ",
+                                                        each.getValue(),
+                                                        each.getKey()))));
     }
 
     private static Html howToBegin() {

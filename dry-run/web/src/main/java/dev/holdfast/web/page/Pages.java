@@ -76,7 +76,7 @@ public final class Pages {
                         pages.refusal(access.decide(request, Optional.empty()), "/try")
                                 .orElseGet(() -> trying.blank(source.exampleManifest())));
         routes.post("/try", "try-answer", trying::answer, trying.tooLarge());
-        routes.get("/runbook", "runbook", Runbooks::of);
+        routes.get("/runbook", "runbook", request -> Runbooks.of(request, pages.layout));
         addFile(routes, "page.css", "text/css; charset=utf-8");
         addFile(routes, "page.js", "text/javascript; charset=utf-8");
         addFile(routes, "icon.svg", "image/svg+xml");
@@ -181,13 +181,18 @@ public final class Pages {
     }
 
     private Reply nodes(OverviewCache.Known known, Html waves) {
-        NodesView view =
-                new NodesView(
-                        known.overview(),
-                        known.drains(),
-                        waves,
-                        known.snapshot().questions().situation().everyPod());
-        return layout.page(Layout.Tab.NODES, view.answer(), view.content(), about(known));
+        try {
+            NodesView view =
+                    new NodesView(
+                            known.snapshot().questions().situation().view(),
+                            known.overview(),
+                            known.drains(),
+                            waves,
+                            known.snapshot().questions().situation().everyPod());
+            return layout.page(Layout.Tab.NODES, view.answer(), view.content(), about(known));
+        } catch (Snapshot.NotKnown e) {
+            return notNow(String.valueOf(e.getMessage()));
+        }
     }
 
     private Reply database(RoutedRequest request) {
@@ -235,7 +240,8 @@ public final class Pages {
                     PodView.page(
                             cluster.databases().view(),
                             cluster.why(name),
-                            known.overview().podsAtRisk().contains(name.toString())),
+                            known.overview().podsAtRisk().contains(name.toString()),
+                            LocalityView.ofRemotePod(cluster, name.toString())),
                     about(known));
         } catch (Unanswerable e) {
             String why = String.valueOf(e.getMessage());

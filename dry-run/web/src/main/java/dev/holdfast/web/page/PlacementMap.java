@@ -182,6 +182,11 @@ final class PlacementMap {
         return this;
     }
 
+    /** Returns why a node takes no pods; empty if it does. */
+    static String condition(NodeState node) {
+        return !node.ready() ? "not Ready" : node.schedulable() ? "" : "cordoned";
+    }
+
     static String zoneOf(NodeState node) {
         return node.labels().getOrDefault(Domain.ZONE.key(), "");
     }
@@ -324,10 +329,10 @@ final class PlacementMap {
     }
 
     private Box box(NodeState node) {
-        String condition = !node.ready() ? "not Ready" : node.schedulable() ? "" : "cordoned";
+
         return new Box(
                 node.name(),
-                notes.getOrDefault(node.name(), condition),
+                notes.getOrDefault(node.name(), condition(node)),
                 lost.test(node) || !node.ready()
                         ? Look.GONE
                         : allowed.contains(node.name()) ? Look.ALLOWED : Look.PLAIN,

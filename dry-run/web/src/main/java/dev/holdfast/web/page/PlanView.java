@@ -11,6 +11,9 @@ import dev.holdfast.view.ClusterView;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The answer of one dry run: its verdict with the reasons, and its tables. */
@@ -24,34 +27,81 @@ record PlanView(Status status, boolean afterLoss) {
                 Html.of(
                         "<p class=\"verdict is-{}\" id=\"verdict\">{}</p>\n",
                         status.probable().isPresent() ? "probably" : status.verdict().toString(),
-                        status.summary()));
+                        Html.prose(status.summary())));
     }
 
     /** The answer as plain text, where the page has a worse verdict. */
     Html partAnswer() {
-        return answer(Html.of("<p class=\"part\">{}</p>\n", status.summary()));
+        return answer(Html.of("<p class=\"part\">{}</p>\n", Html.prose(status.summary())));
     }
 
     private Html answer(Html summary) {
         return Html.all(
                 summary,
-                status.moreReasons().isEmpty()
+                reasons(status.moreReasons().stream().limit(MOST_REASONS).toList()),
+                status.moreReasons().size() <= MOST_REASONS
                         ? Html.NONE
                         : Html.of(
-                                "<ul>{}</ul>\n",
-                                Html.all(
-                                        status.moreReasons().stream()
-                                                .limit(MOST_REASONS)
-                                                .map(reason -> Html.of("<li>{}.</li>", reason)))),
+                                "<details><summary>{} more</summary>\n{}</details>\n",
+                                status.moreReasons().size() - MOST_REASONS,
+                                reasons(status.moreReasons().stream().skip(MOST_REASONS).toList())),
                 status.next()
                         .map(next -> PodView.toDo(new ToDo(next, status.commands())))
                         .orElse(Html.NONE),
+                links(),
                 DatabaseView.notes(PlacementText.questions(status)),
                 DatabaseView.notes(
                         PlacementText.unknowns(
                                 status,
                                 status.moreReasons().stream().limit(MOST_REASONS).toList())),
                 DatabaseView.notes(status.notes()));
+    }
+
+    private static Html reasons(List<String> reasons) {
+        return reasons.isEmpty()
+                ? Html.NONE
+                : Html.of(
+                        "<ul>{}</ul>\n",
+                        Html.all(
+                                reasons.stream()
+                                        .map(reason ->
+                                                Html.of("<li>{}.</li>", Html.prose(reason)))));
+    }
+
+    /** Returns the policies of the databases that the change or the loss leaves at risk. */
+    Set<String> atRisk() {
+        return status.goals().stream()
+                .filter(goal ->
+                        goal.after()
+                                .filter(then ->
+                                        then.result() == Result.FAIL
+                                                && !(afterLoss && then.works()))
+                                .isPresent())
+                .map(PlacementReview.GoalChange::policy)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The page of a running database has what holdfast survive says about it. */
+    private Html links() {
+        Set<String> atRisk = atRisk();
+        List<String> running =
+                status.goals().stream()
+                        .filter(goal -> goal.before().isPresent() && atRisk.contains(goal.policy()))
+                        .map(PlacementReview.GoalChange::policy)
+                        .distinct()
+                        .limit(MOST_REASONS)
+                        .toList();
+        return running.isEmpty()
+                ? Html.NONE
+                : Html.of(
+                        "<p class=\"links\">What would help: {}</p>\n",
+                        Html.all(
+                                running.stream()
+                                        .map(policy ->
+                                                Html.of(
+                                                        "<a href=\"{}\">{}</a> ",
+                                                        DatabaseName.of(policy).url(),
+                                                        policy))));
     }
 
     Html details() {
@@ -126,7 +176,11 @@ record PlanView(Status status, boolean afterLoss) {
         return status.verdict() == Verdict.NO ? 2 : status.verdict() == Verdict.UNKNOWN ? 1 : 0;
     }
 
-    /** Returns its pods for the map, those that change first. */
+    /**
+     * Returns its pods for the map, those that change first.
+     *
+     * @param view the cluster with the policies that presets add, and without the lost nodes
+     */
     Stream<MapPod> pods(ClusterView view) {
         return status.members().stream()
                 .filter(member -> member.change() != PlacementReview.Move.GONE)

@@ -1,18 +1,24 @@
 package dev.holdfast.web.page;
 
+import dev.holdfast.dryrun.locality.Locality;
 import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.dryrun.why.WhyText;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.view.ClusterView;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** One pod: its map, and on which nodes it may run. */
 final class PodView {
     private PodView() {}
 
-    /** Returns the content of a pod's own page. */
-    static Html page(ClusterView view, Why why, boolean atRisk) {
+    /**
+     * Returns the content of a pod's own page.
+     *
+     * @param remote what brings it to its data, if it is away from that
+     */
+    static Html page(ClusterView view, Why why, boolean atRisk, Optional<Locality> remote) {
         DatabaseName name = DatabaseName.of(why.pod());
         return Html.all(
                 Html.of(
@@ -20,7 +26,8 @@ final class PodView {
                         name.namespaceUrl(),
                         name.namespace(),
                         name.name()),
-                why(view, why, atRisk));
+                why(view, why, atRisk),
+                remote.map(LocalityView::table).orElse(Html.NONE));
     }
 
     static Html why(ClusterView view, Why why, boolean atRisk) {
@@ -50,7 +57,7 @@ final class PodView {
 
     static Html toDo(ToDo toDo) {
         return Html.all(
-                Html.of("<p class=\"todo\">To do: {}.</p>\n", toDo.text()),
+                Html.of("<p class=\"todo\">To do: {}.</p>\n", Html.prose(toDo.text())),
                 DatabaseView.commands(toDo.commands()));
     }
 }

@@ -7,6 +7,7 @@ import dev.holdfast.serving.RoutedRequest;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
 import dev.holdfast.web.access.PageAccess;
 import dev.holdfast.web.api.DryRunEndpoint;
 import dev.holdfast.web.api.FailureStatus;
@@ -35,7 +36,8 @@ record TryPage(Layout layout, DryRunEndpoint dryRun) {
      *
      * @param namespace of objects that name none; empty for the one that the others name
      * @param drains whether the target is drained, and not lost
-     * @param target the name of a node or a zone, or {@code DOMAIN=VALUE}; empty for none
+     * @param target the name of a node or a zone, or {@code DOMAIN=VALUE}, also with a space; empty
+     *     for none
      */
     private record Form(String manifest, String namespace, boolean drains, String target) {}
 
@@ -115,7 +117,7 @@ record TryPage(Layout layout, DryRunEndpoint dryRun) {
             PlacementReviews.Reviewed own) {
         boolean afterLoss = !own.spec().lose().isEmpty();
         PlanView first = new PlanView(own.answer().own(), afterLoss);
-        ClusterView view = own.situation().view();
+        ClusterView view = afterLoss(own);
         Html heading =
                 trouble.isEmpty()
                         ? Html.NONE
@@ -129,7 +131,7 @@ record TryPage(Layout layout, DryRunEndpoint dryRun) {
                     heading,
                     only.verdict(),
                     TO_FORM,
-                    map(own, only.pods(view), !trouble.isEmpty()),
+                    map(own, view, only.pods(view), only.atRisk(), !trouble.isEmpty()),
                     only.details());
         }
         // A manifest narrows the question to its own workloads, so the others need a second one.
@@ -145,8 +147,12 @@ record TryPage(Layout layout, DryRunEndpoint dryRun) {
                 TO_FORM,
                 map(
                         own,
+                        view,
                         Stream.concat(first.pods(view), running.pods(view))
                                 .filter(pod -> drawn.add(pod.key())),
+                        Stream.of(first, running)
+                                .flatMap(plan -> plan.atRisk().stream())
+                                .collect(Collectors.toSet()),
                         true),
                 Html.of(
                         "<h2>The manifest alone</h2>\n{}{}",
@@ -158,10 +164,24 @@ record TryPage(Layout layout, DryRunEndpoint dryRun) {
                         running.details()));
     }
 
+    /**
+     * Returns the cluster with the policies that presets add, in which the question's nodes are
+     * lost.
+     */
+    private static ClusterView afterLoss(PlacementReviews.Reviewed reviewed) {
+        ClusterView view = reviewed.situation().databases(reviewed.situation().view()).view();
+        return WhatIf.lost(
+                view,
+                reviewed.spec().lose().stream()
+                        .map(loss -> loss.split("=", 2))
+                        .flatMap(loss -> WhatIf.nodesOf(view, loss[0], loss[1]).stream())
+                        .toList());
+    }
+
     /** Returns the domain and the name of the target. A name alone is a node, or else a zone. */
     private static String[] target(ClusterView view, Form form) {
-        return form.target.contains("=")
-                ? form.target.split("=", 2)
+        return form.target.matches("(?s).*[= ].*")
+                ? form.target.split(" *= *| +", 2)
                 : new String[] {
                     view.node(form.target) != null ? Domain.NODE_NAME : Domain.ZONE.name(),
                     form.target
@@ -193,17 +213,22 @@ record TryPage(Layout layout, DryRunEndpoint dryRun) {
     }
 
     /**
+     * @param atRisk the policies whose members are marked
      * @param withOthers whether to add the pods with volumes on the nodes that stay. Only for those
      *     who may see all pods
      */
     private static Html map(
-            PlacementReviews.Reviewed reviewed, Stream<MapPod> pods, boolean withOthers) {
-        ClusterView view = reviewed.situation().view();
+            PlacementReviews.Reviewed reviewed,
+            ClusterView view,
+            Stream<MapPod> pods,
+            Set<String> atRisk,
+            boolean withOthers) {
         Set<String> drained = Set.copyOf(reviewed.spec().drain());
-        Set<NodeState> lost =
-                reviewed.spec().lose().stream()
-                        .map(loss -> loss.split("=", 2))
-                        .flatMap(loss -> WhatIf.nodesOf(view, loss[0], loss[1]).stream())
+        Set<String> endangered =
+                atRisk.stream()
+                        .flatMap(policy -> view.policy(policy).stream())
+                        .flatMap(policy -> policy.members().stream())
+                        .map(PodState::key)
                         .collect(Collectors.toSet());
         // In a large cluster, the others would leave no room for the lost nodes.
         boolean addOthers = withOthers && view.nodeCount() < PlacementMap.LARGE;
@@ -214,16 +239,25 @@ record TryPage(Layout layout, DryRunEndpoint dryRun) {
         Stream<MapPod> others =
                 view.nodes().stream()
                         .filter(node ->
-                                addOthers && !lost.contains(node) && !drained.contains(node.name()))
+                                addOthers
+                                        && !node.isLostInSimulation()
+                                        && !drained.contains(node.name()))
                         .flatMap(node -> view.podsOn(node.name()).stream())
                         .filter(pod ->
                                 !pod.claims().isEmpty()
                                         && !pod.finished()
                                         && !skipped.contains(pod.key()))
                         .map(pod -> MapPod.of(view, pod.key()));
-        return new PlacementMap(view, Stream.concat(named.stream(), others), PlacementMap.LARGE)
+        return new PlacementMap(
+                        view,
+                        Stream.concat(named.stream(), others)
+                                .map(pod ->
+                                        pod.atRiskIf(
+                                                pod.state() != MapPod.State.changed
+                                                        && endangered.contains(pod.key()))),
+                        PlacementMap.LARGE)
                 .without(node -> drained.contains(node.name()), "drained")
-                .without(lost::contains, "lost")
+                .without(NodeState::isLostInSimulation, "lost")
                 .html();
     }
 

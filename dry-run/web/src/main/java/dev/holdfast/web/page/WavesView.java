@@ -79,7 +79,8 @@ record WavesView(Optional<WavesCache.Found> found, Snapshot shown, boolean repla
                 some("why", why.remedies().stream().map(it -> "To do: " + it.text()).toList()));
     }
 
-    private static Html wave(int number, Waves.Wave wave) {
+    private Html wave(int number, Waves.Wave wave) {
+        List<String> warnings = wave.warnings().stream().map(it -> "But " + it + ".").toList();
         Html nodes = paragraph("names", String.join(" ", wave.nodes()));
         return Html.of(
                 "<li><div class=\"wave\"><h3>{}</h3>\n{}{}{}{}</div>\n{}</li>\n",
@@ -87,7 +88,8 @@ record WavesView(Optional<WavesCache.Found> found, Snapshot shown, boolean repla
                 wave.nodes().size() > NODES ? folded("The nodes", nodes) : nodes,
                 pods("Leaders", wave.leaders()),
                 pods("Pods that stay Pending during the wave", wave.waiting()),
-                some("why", wave.warnings().stream().map(it -> "But " + it + ".").toList()),
+                // These say which data is deleted.
+                replace ? paragraphs("why", warnings) : some("why", warnings),
                 WavesText.border(number, wave)
                         .map(text -> paragraph("border", text))
                         .orElse(Html.NONE));
@@ -113,7 +115,7 @@ record WavesView(Optional<WavesCache.Found> found, Snapshot shown, boolean repla
     }
 
     private static Html paragraph(String style, String text) {
-        return Html.of("<p class=\"{}\">{}</p>\n", style, text);
+        return Html.of("<p class=\"{}\">{}</p>\n", style, Html.prose(text));
     }
 
     private static Html folded(String summary, Html content) {

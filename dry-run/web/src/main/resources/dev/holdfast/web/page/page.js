@@ -29,14 +29,21 @@ main.addEventListener("keydown", (event) => {
   }
 });
 
-// Shows the rows that have all words of the filter.
+function namespacesOf(row) {
+  return [...row.querySelectorAll("th a")].map((link) => link.textContent.split("/")[0]);
+}
+
+// Shows the rows that have all words of the filter. The whole name of a namespace selects only that one.
 function filter() {
   const input = document.getElementById("filter");
   if (!input) return;
   input.closest("p").hidden = false;
   const words = input.value.toLowerCase().split(/[\s/]+/);
   const rows = [...document.querySelectorAll(".grid tbody tr")];
-  rows.forEach((row) => { row.hidden = !words.every((word) => row.textContent.toLowerCase().includes(word)); });
+  const all = [...rows, ...document.querySelectorAll(".locality tbody tr")];
+  const namespaces = new Set(all.flatMap(namespacesOf));
+  const has = (row, word) => (namespaces.has(word) ? namespacesOf(row) : row.textContent.toLowerCase()).includes(word);
+  all.forEach((row) => { row.hidden = !words.every((word) => has(row, word)); });
   const left = rows.filter((row) => !row.hidden).length;
   document.getElementById("matches").textContent = input.value ? `${left} of ${rows.length} rows` : "";
 }
@@ -85,6 +92,15 @@ function show(next) {
   oneStop(again);
   if (again) again.focus({ preventScroll: true });
 }
+
+// Back must not send the form again, so the entry of a result becomes a plain one that keeps the result.
+if (main.querySelector("form.try")) {
+  if (main.querySelector("#verdict, .error")) history.replaceState({ tried: main.innerHTML }, "", location.href);
+  else if (history.state?.tried) main.innerHTML = history.state.tried;
+}
+
+// After Back, the browser fills in the filter once the page is there.
+window.addEventListener("pageshow", () => setTimeout(() => { filter(); oneStop(); }));
 
 filter();
 oneStop();

@@ -50,6 +50,9 @@ final class Browser implements AutoCloseable {
                                 "--disable-background-networking",
                                 "--disable-component-update",
                                 "--hide-scrollbars",
+                                // So that Back loads the page, as it does once the cache has
+                                // dropped it.
+                                "--disable-features=BackForwardCache",
                                 "--remote-debugging-port=0",
                                 "--user-data-dir=" + profile,
                                 "about:blank")

@@ -158,7 +158,10 @@ final class HeadlinesTest {
                         List.of(new Overview.OfNode("a1", "a", List.of(), Map.of())),
                         List.of());
 
-        assertThat(new NodesView(one, Map.of("a1", drain), Html.NONE, true).content().markup())
+        assertThat(
+                        new NodesView(ClusterView.EMPTY, one, Map.of("a1", drain), Html.NONE, true)
+                                .content()
+                                .markup())
                 .contains(
                         "1 of 1 nodes may be drained",
                         "On 1 of them, the drain causes downtime",

@@ -120,6 +120,23 @@ final class MapIT {
     }
 
     @Test
+    void aMemberWhoseCopiesAreAllInTheLostZoneDoesNotRun(@TempDir Path folder) throws Exception {
+        Files.copy(ServedPage.DEMO.resolve("nodes.yaml"), folder.resolve("nodes.yaml"));
+        Files.writeString(
+                folder.resolve("postgres.yaml"),
+                Files.readString(ServedPage.DEMO.resolve("postgres.yaml"))
+                        .replace("nodeID: b", "nodeID: a"));
+        page.become(folder);
+
+        browser.open(page.url("/database?name=db/postgres&lose=zone/a"));
+        browser.picture(PICTURES.resolve("volume-lost.png"));
+
+        assertThat(nodesOf(".pod-pending[data-pod='db/pay-2']")).containsExactly("b1");
+        assertThat(nodesOf("[data-copy='db/pay-2'] .is-stale")).containsExactly("a1", "a3");
+        assertThat(each("td .bad", "it.textContent")).contains("volume lost");
+    }
+
+    @Test
     void theFormMarksNewAndMovedPodsWhereTheEndpointPutsThem() throws Exception {
         String manifest = Files.readString(Path.of("../../manifests/examples/store.yaml"));
         submit(manifest, "lose", "");
@@ -217,7 +234,7 @@ final class MapIT {
                                 .map(node -> node.path("name").asString())
                                 .toList());
         assertThat(page.ask(each("td a", "it.getAttribute('href')").getFirst(), "").body())
-                .startsWith("# HF");
+                .contains("<h1>HF1011: ");
     }
 
     @Test

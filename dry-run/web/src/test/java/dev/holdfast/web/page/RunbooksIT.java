@@ -22,7 +22,21 @@ final class RunbooksIT {
     @Test
     void anAlertHasItsPage() throws IOException, InterruptedException {
         assertThat(page.ask("/runbook?alert=HoldfastDataAtRisk", "").body())
-                .isEqualTo(Files.readString(Path.of("../../docs/alerts/HoldfastDataAtRisk.md")));
+                .contains(
+                        "<h1>"
+                                + Files.readAllLines(
+                                                Path.of("../../docs/alerts/HoldfastDataAtRisk.md"))
+                                        .getFirst()
+                                        .substring(2)
+                                + "</h1>");
+    }
+
+    @Test
+    void aCodeIsAPageWithoutDeadLinks() throws IOException, InterruptedException {
+        assertThat(page.ask("/runbook?code=HF1011", "").body())
+                .contains(
+                        "<strong>What it means.</strong> The role sets <code>volume.within</code>")
+                .doesNotContain(".md\"");
     }
 
     @Test
