@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,17 +20,17 @@ public final class ApiLists {
      * Hands out all objects of a kind, in the first of its group's versions that has it; none if
      * the API server does not know it.
      *
-     * @param page how many objects one request asks for
+     * @param shape adapts the request
      * @throws KubernetesClientException when the API server refuses or fails
      */
     static void ofAnyVersion(
             KubernetesClient client,
             ApiResource kind,
             String namespace,
-            long page,
+            UnaryOperator<ListRequest> shape,
             Consumer<Map<String, Object>> objects) {
         for (ApiResource served : versions(client, kind)) {
-            if (ListRequest.of(served, namespace).inPagesOf(page).all(client, objects)) {
+            if (shape.apply(ListRequest.of(served, namespace)).all(client, objects)) {
                 return;
             }
         }

@@ -37,6 +37,7 @@ import tools.jackson.core.json.JsonFactory;
  * @param fields a selector of fields
  * @param unread is skipped, and costs no memory
  * @param limit how many objects a page has
+ * @param managers whether objects keep their {@code managedFields}
  * @param cached whether the API server may answer from its watch cache, however old that is
  */
 public record ListRequest(
@@ -46,6 +47,7 @@ public record ListRequest(
         Optional<String> fields,
         UnreadFields unread,
         long limit,
+        boolean managers,
         boolean cached) {
     /**
      * For each page the API server walks all objects behind it. With kubectl's 500, that doubles
@@ -75,33 +77,43 @@ public record ListRequest(
                 Optional.empty(),
                 UnreadFields.NOTHING,
                 PAGE,
+                false,
                 false);
     }
 
     /** The same list without some fields. */
     public ListRequest without(UnreadFields skipped) {
-        return new ListRequest(resource, namespace, selector, fields, skipped, limit, cached);
+        return new ListRequest(
+                resource, namespace, selector, fields, skipped, limit, managers, cached);
     }
 
     /** The same list with a selector of labels, or without one. */
     public ListRequest labelled(Optional<String> labels) {
-        return new ListRequest(resource, namespace, labels, fields, unread, limit, cached);
+        return new ListRequest(
+                resource, namespace, labels, fields, unread, limit, managers, cached);
     }
 
     /** Returns this list with or without {@code resourceVersion=0}, which spares etcd. */
     public ListRequest fromCache(boolean allowed) {
-        return new ListRequest(resource, namespace, selector, fields, unread, limit, allowed);
+        return new ListRequest(
+                resource, namespace, selector, fields, unread, limit, managers, allowed);
     }
 
     /** The same list with a selector of fields. */
     public ListRequest where(String field) {
         return new ListRequest(
-                resource, namespace, selector, Optional.of(field), unread, limit, cached);
+                resource, namespace, selector, Optional.of(field), unread, limit, managers, cached);
+    }
+
+    /** The same list with each object's {@code managedFields}. */
+    ListRequest withManagers() {
+        return new ListRequest(resource, namespace, selector, fields, unread, limit, true, cached);
     }
 
     /** The same list in pages of another size. */
     public ListRequest inPagesOf(long objects) {
-        return new ListRequest(resource, namespace, selector, fields, unread, objects, cached);
+        return new ListRequest(
+                resource, namespace, selector, fields, unread, objects, managers, cached);
     }
 
     /**
@@ -256,12 +268,12 @@ public record ListRequest(
                 isList |= name.equals("items");
                 if (name.equals("items") && token == JsonToken.START_ARRAY) {
                     while (parser.nextToken() == JsonToken.START_OBJECT) {
-                        objects.accept(ObjectTree.read(resource, parser, unread));
+                        objects.accept(ObjectTree.read(resource, parser, unread, managers));
                     }
                     isList = parser.currentToken() == JsonToken.END_ARRAY;
                 } else if (name.equals("metadata") && token == JsonToken.START_OBJECT) {
                     Map<String, Object> said =
-                            ObjectTree.read(resource, parser, UnreadFields.NOTHING);
+                            ObjectTree.read(resource, parser, UnreadFields.NOTHING, false);
                     metadata.setContinue(Objects.toString(said.get("continue"), null));
                     metadata.setResourceVersion(
                             Objects.toString(said.get("resourceVersion"), null));

@@ -38,7 +38,8 @@ metadata.ownerReferences apiVersion blockOwnerDeletion uid
     /**
      * The same tree as {@link #of} makes, from the start of an object. A null is an absent field.
      */
-    static Map<String, Object> read(ApiResource resource, JsonParser parser, UnreadFields unread) {
+    static Map<String, Object> read(
+            ApiResource resource, JsonParser parser, UnreadFields unread, boolean managers) {
         Map<String, Object> tree = new HashMap<>();
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             put(
@@ -47,7 +48,9 @@ metadata.ownerReferences apiVersion blockOwnerDeletion uid
                     value(
                             parser,
                             parser.nextToken(),
-                            name.equals("metadata") && !hasManagedFields(resource.kind())
+                            name.equals("metadata")
+                                            && !managers
+                                            && !hasManagedFields(resource.kind())
                                     ? METADATA
                                     : unread.at(name)));
         }

@@ -6,6 +6,7 @@ import java.io.Serial;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /** The objects of a kind that presets read, such as an operator's, or why they are not known. */
 public sealed interface ResourceList {
@@ -29,6 +30,27 @@ public sealed interface ResourceList {
      */
     static ResourceList of(
             KubernetesClient client, ApiResource kind, String namespace, long mostBytes) {
+        // A ConfigMap may have a megabyte.
+        return of(
+                client,
+                kind,
+                namespace,
+                mostBytes,
+                list -> list.inPagesOf(kind.kind().equals("ConfigMap") ? 10 : 100));
+    }
+
+    /** As {@link #of}, and with each object's {@code managedFields}. */
+    static ResourceList withManagers(
+            KubernetesClient client, ApiResource kind, String namespace, long mostBytes) {
+        return of(client, kind, namespace, mostBytes, list -> list.inPagesOf(100).withManagers());
+    }
+
+    private static ResourceList of(
+            KubernetesClient client,
+            ApiResource kind,
+            String namespace,
+            long mostBytes,
+            UnaryOperator<ListRequest> shape) {
         final class Full extends RuntimeException {
             @Serial private static final long serialVersionUID = 1;
         }
@@ -36,12 +58,11 @@ public sealed interface ResourceList {
             return ListRequest.againIfExpired(() -> {
                 List<Map<?, ?>> found = new ArrayList<>();
                 long[] bytes = {0};
-                // A ConfigMap may have a megabyte.
                 ApiLists.ofAnyVersion(
                         client,
                         kind,
                         namespace,
-                        kind.kind().equals("ConfigMap") ? 10 : 100,
+                        shape,
                         object -> {
                             bytes[0] += ObjectTree.bytes(object);
                             if (bytes[0] > mostBytes) {

@@ -159,6 +159,50 @@ final class PlanUpdatesTest {
                 .contains("the restart of db/kv-2");
     }
 
+    @Test
+    void anUpdateThatIsStuckAtItsFirstPodDoesNotGoOn() {
+        String stuck =
+                NEW_IMAGE
+                        .replace("replicas: 3", "replicas: 6")
+                        .replace(
+                                "kind: StatefulSet,",
+                                "kind: StatefulSet, status: {updateRevision: two},");
+        run(stuck, 5);
+        cluster.claim("data-kv-5", "a1")
+                .add(
+"""
+{apiVersion: v1, kind: Pod,
+ metadata: {name: kv-5, namespace: db, labels: {app: kv, controller-revision-hash: two}, ownerReferences: [{kind: StatefulSet, name: kv, controller: true}]},
+ spec: {nodeName: a1, containers: [{name: c, image: "kv:2"}], volumes: [{name: data, persistentVolumeClaim: {claimName: data-kv-5}}]},
+ status: {phase: Running, conditions: [{type: Ready, status: "False"}]}}
+""");
+
+        assertThat(said(cluster.apply(stuck)))
+                .startsWith("2 ")
+                .contains("the update of db/kv does not begin until kv-5 is Ready");
+    }
+
+    @Test
+    void anImmutableFieldThatTheManifestLacksIsNamed() {
+        run(SET, 3);
+
+        assertThat(said(cluster.apply(SET.replace("podManagementPolicy: Parallel,", ""))))
+                .startsWith("2 ")
+                .contains("the change of spec.podManagementPolicy");
+    }
+
+    @Test
+    void aChangedPodWithoutAControllerIsUnknown() {
+        String pod =
+                "{apiVersion: v1, kind: Pod, metadata: {name: one, namespace: db}, spec: {nodeName: a1, containers: [{name: c, image: 'kv:1'}]}}";
+        cluster.add(pod);
+
+        assertThat(said(cluster.apply(pod))).startsWith("0 Yes");
+        assertThat(said(cluster.apply(pod.replace("kv:1", "kv:2"))))
+                .startsWith("2 ")
+                .contains("image does to Pod db/one");
+    }
+
     /** With a member down, only an update is refused for its restarts. */
     private boolean replacesPods(String stored, String manifest) {
         run(stored, 3, 0);
@@ -207,6 +251,7 @@ final class PlanUpdatesTest {
                     annotations: {kubectl.kubernetes.io/last-applied-configuration: '{"spec":{"template":{"spec":{"hostname":"x"}}}}'} | false
                     managedFields: [{operation: Apply, fieldsV1: {"f:spec": {"f:template": {"f:spec": {"f:subdomain": {}}}}}}] | true
                     managedFields: [{operation: Apply, fieldsV1: {"f:spec": {"f:replicas": {}, "f:selector": {}, "f:template": {"f:spec": {"f:hostname": {}}}}}}, {operation: Update, fieldsV1: {"f:spec": {"f:template": {"f:spec": {"f:subdomain": {}}}}}}] | false
+                    managedFields: [{operation: Apply, fieldsV1: {"f:spec": {"f:template": {"f:spec": {"f:subdomain": {}}}}}}, {operation: Update, fieldsV1: {"f:spec": {"f:replicas": {}, "f:selector": {}, "f:template": {"f:spec": {"f:hostname": {}}}}}}] | true
                     """)
     void aStoredFieldIsRemovedUnlessOthersHaveSetIt(String metadata, boolean replaces) {
         assertThat(
@@ -251,6 +296,57 @@ final class PlanUpdatesTest {
                 "walStorage: {size: 1Gi, storageClass: missing} | 1 No: a PVC gets no volume: there is no StorageClass missing"
             })
     void eachChangedFieldOfAnOperatorsResourceCounts(String fields, String answer) {
+        runPostgres("logLevel: info, postgresUID: 26, imageName: 'postgresql:17.1'");
+
+        assertThat(said(cluster.apply(POSTGRES.formatted(fields)))).startsWith(answer);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "postgresql: {parameters: {wal_level: logical}} | 0 Yes(?!.*cannot tell).*",
+                "postgresql: {parameters: {max_connections: '500'}} | .*cannot tell whether this replaces.*",
+                "walStorage: {size: 1Gi} | 2 .*the change of spec.walStorage.size.*"
+            })
+    void onlyWhatTheOperatorFillsInMayBeMissing(String stored, String answer) {
+        runPostgres(stored);
+
+        assertThat(said(cluster.apply(POSTGRES.formatted("")))).matches(answer);
+    }
+
+    @Test
+    void aPausedOperatorAddsNoInstance() {
+        runPostgres("");
+
+        assertThat(
+                        said(
+                                cluster.apply(
+                                        POSTGRES.formatted("")
+                                                .replace("instances: 3", "instances: 4")
+                                                .replace(
+                                                        "name: pg,",
+                                                        "name: pg, annotations: {cnpg.io/reconciliationLoop: disabled},"))))
+                .startsWith("2 ")
+                .contains("keeps the operator from changing");
+    }
+
+    @Test
+    void aNewVersionOfAKafkaRestartsThePoolsThatAreNotInTheFiles() {
+        String kafka =
+                "{apiVersion: kafka.strimzi.io/v1beta2, kind: Kafka, metadata: {name: k, namespace: db}, spec: {kafka: {version: 4.0.0}}}";
+        cluster.add(kafka)
+                .pod(
+                        "k-all-0",
+                        "StrimziPodSet",
+                        "strimzi.io/cluster: k, strimzi.io/name: k-kafka, strimzi.io/kind: Kafka, strimzi.io/broker-role: 'true', strimzi.io/controller-role: 'true'",
+                        "a1");
+
+        assertThat(said(cluster.apply(kafka))).doesNotContain("In the update");
+        assertThat(said(cluster.apply(kafka.replace("4.0.0", "4.1.0")))).contains("In the update");
+    }
+
+    private void runPostgres(String fields) {
         for (int i = 1; i <= 3; i++) {
             cluster.pod(
                     "pg-" + i,
@@ -258,11 +354,7 @@ final class PlanUpdatesTest {
                     "cnpg.io/cluster: pg, cnpg.io/podRole: instance",
                     NODES.get(i));
         }
-        cluster.add(
-                POSTGRES.formatted(
-                        "logLevel: info, postgresUID: 26, imageName: 'postgresql:17.1'"));
-
-        assertThat(said(cluster.apply(POSTGRES.formatted(fields)))).startsWith(answer);
+        cluster.add(POSTGRES.formatted(fields));
     }
 
     @ParameterizedTest
@@ -283,6 +375,23 @@ final class PlanUpdatesTest {
         assertThat(said(cluster.apply(SET, release.formatted(metadata, spec))))
                 .startsWith(answer)
                 .contains("Not planned: HelmRelease db/app");
+    }
+
+    @Test
+    void anUnchangedReleaseCountsIfItsValuesMayChange() {
+        String release =
+                "{apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: {name: app, namespace: db}, spec: {valuesFrom: [{kind: ConfigMap, name: values}]}}";
+        run(SET, 3);
+        cluster.add(release);
+
+        assertThat(said(cluster.apply(SET, release))).startsWith("0 Yes");
+        assertThat(
+                        said(
+                                cluster.apply(
+                                        SET,
+                                        release,
+                                        "{apiVersion: v1, kind: ConfigMap, metadata: {name: values}}")))
+                .startsWith("2 Unknown: HelmRelease db/app is not planned");
     }
 
     @Test

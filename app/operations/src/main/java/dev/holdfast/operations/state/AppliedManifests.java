@@ -71,7 +71,9 @@ public final class AppliedManifests {
         applied.resources()
                 .forEach((id, object) -> {
                     if (UnrenderedKind.has(id.group(), id.kind())
-                            && (hasNoData(object) || comparison.isUnchanged(id, object))) {
+                            && (hasNoData(object)
+                                    || (comparison.isUnchanged(id, object)
+                                            && !namesAny(object.get("spec"), accounts.keySet())))) {
                         accounts.computeIfPresent(id, (_, its) -> its.asHarmless());
                     }
                 });
@@ -111,6 +113,24 @@ public final class AppliedManifests {
                         replacesIfUnsure || comparison.undecided().isEmpty()
                                 ? Optional.empty()
                                 : Optional.of(of(first, applied, situation, true))));
+    }
+
+    /**
+     * Whether a release refers to one of some objects, which may change its chart or its values. A
+     * HelmRepository decides neither.
+     */
+    private static boolean namesAny(@Nullable Object value, Set<ObjectId> objects) {
+        if (value instanceof Map<?, ?> fields) {
+            return (fields.get("kind") instanceof String kind
+                            && !kind.equals("HelmRepository")
+                            && objects.stream()
+                                    .anyMatch(id ->
+                                            id.kind().equals(kind)
+                                                    && id.name().equals(fields.get("name"))))
+                    || fields.values().stream().anyMatch(inner -> namesAny(inner, objects));
+        }
+        return value instanceof List<?> items
+                && items.stream().anyMatch(item -> namesAny(item, objects));
     }
 
     private static boolean hasNoData(Map<?, ?> object) {

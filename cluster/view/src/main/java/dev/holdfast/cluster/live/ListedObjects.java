@@ -193,7 +193,7 @@ public record ListedObjects(
         List<ListedFact> facts = new ArrayList<>();
         for (String namespace : namespaces.stream().filter(NAMESPACE.asMatchPredicate()).toList()) {
             for (ApiResource kind : ComparedKinds.among(kinds)) {
-                if (ResourceList.of(client, kind, namespace, MOST_STORED_BYTES)
+                if (ResourceList.withManagers(client, kind, namespace, MOST_STORED_BYTES)
                         instanceof ResourceList.Found(var objects)) {
                     objects.forEach(object ->
                             facts.add(

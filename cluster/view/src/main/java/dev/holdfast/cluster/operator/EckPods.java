@@ -56,6 +56,16 @@ final class EckPods {
             }
         }
         removed.forEach(name -> reconciler.statefulSet(name, all, 0, new PodTemplate()));
+        Field budget =
+                Field.root(resource)
+                        .at("spec")
+                        .at("updateStrategy")
+                        .at("changeBudget")
+                        .at("maxUnavailable");
+        if (reconciler.replacesPods() && budget.number(1) != 1) {
+            reconciler.unknown(
+                    "an update is checked only for a changeBudget with maxUnavailable: 1");
+        }
         if (!rolesLeft.contains("master")) {
             reconciler.unknown("no node would have the role master");
         }

@@ -297,6 +297,16 @@ final class OperatorPlan {
                 next);
     }
 
+    /** Records a member whose template is not in the files. It only restarts with the others. */
+    void keepOrRestart(PodState now) {
+        update.add(now, change.pods(), now, recreated(now, DataPins.without(view, now)));
+    }
+
+    /** Whether the operator has anything to do for the calls of {@link #pool} so far. */
+    boolean changesPods() {
+        return change.pods() != Replacement.NONE || change.storage() || update.isResize();
+    }
+
     private static Set<String> claimsOf(PodState pod) {
         return pod.claims().stream()
                 .map(PodState.Mount::claim)

@@ -58,6 +58,10 @@ final class OperatorUpdate {
         resizes = true;
     }
 
+    boolean isResize() {
+        return resizes;
+    }
+
     /** Whether all members stop together. */
     boolean stopsAll() {
         return changesClaims && order == Order.AS_STATEFUL_SET;

@@ -4,7 +4,6 @@ import dev.holdfast.cluster.document.Field;
 import dev.holdfast.cluster.document.MalformedObjectException;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.update.ObjectChange;
-import dev.holdfast.cluster.update.Replacement;
 import dev.holdfast.cluster.update.StoredComparison;
 import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.view.manifest.Rollout;
@@ -102,7 +101,7 @@ public final class Operators {
                                     reconciler)
                             .reconcile();
         }
-        if (change.pods() != Replacement.NONE) {
+        if (reconciler.changesPods()) {
             Stream.concat(Stream.of(resource), comparison.stored(database).stream())
                     .flatMap(Operators::pause)
                     .forEach(key ->

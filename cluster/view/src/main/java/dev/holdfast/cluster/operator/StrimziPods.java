@@ -130,7 +130,7 @@ final class StrimziPods {
             nodePool("kafka", kafka, List.of("broker"));
         } else {
             pools.forEach(this::nodePool);
-            doubtOtherPools();
+            otherPools();
         }
         if (kafkaApplied && spec.at("zookeeper").isPresent()) {
             zooKeeper(spec.at("zookeeper"));
@@ -150,11 +150,15 @@ final class StrimziPods {
     }
 
     /**
-     * Notes that the result is unknown if it depends on node pools that are not in the files. Such
-     * pools stay as they are, unless they inherit something that changes.
+     * Records the pods of node pools that are not in the files. They restart if the Kafka changes,
+     * and the result is unknown if they inherit something that decides their nodes.
      */
-    private void doubtOtherPools() {
+    private void otherPools() {
         List<String> given = pools.keySet().stream().map(this::stem).toList();
+        List<PodState> others = nodes.stream().filter(pod -> !given.contains(stem(pod))).toList();
+        if (kafkaApplied) {
+            others.forEach(reconciler::keepOrRestart);
+        }
         boolean changed =
                 Stream.of("resources", "template", "rack")
                         .anyMatch(field ->
@@ -162,9 +166,7 @@ final class StrimziPods {
                                         spec.at("kafka").at(field).value(),
                                         specNow.at("kafka").at(field).value()));
         boolean newWithoutPools = nodes.isEmpty() && pools.isEmpty();
-        boolean changesOtherPools =
-                changed && nodes.stream().anyMatch(pod -> !given.contains(stem(pod)));
-        if (newWithoutPools || changesOtherPools) {
+        if (newWithoutPools || (changed && !others.isEmpty())) {
             reconciler.unknown(
                     "the pods of Kafka %s depend on KafkaNodePools that are not in the files; give them, too"
                             .formatted(name));

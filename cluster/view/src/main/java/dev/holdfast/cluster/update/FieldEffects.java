@@ -96,8 +96,15 @@ final class FieldEffects {
                     "Cluster.postgresql.cnpg.io",
                     new FieldEffects(
                             """
-                            FILLED imageName postgresql affinity.podAntiAffinityType logLevel postgresUID postgresGID
+                            FILLED imageName affinity.podAntiAffinityType logLevel postgresUID postgresGID
                               *Delay probes *.resizeInUseVolumes tablespaces plugins.enabled plugins.isWALArchiver
+                              postgresql.syncReplicaElectionConstraint postgresql.synchronous.dataDurability
+                              postgresql.*.archive_* postgresql.*.*shared_memory_type postgresql.*.full_page_writes
+                              postgresql.*.log_destination postgresql.*.log_directory postgresql.*.log_filename
+                              postgresql.*.log_*rotation* postgresql.*.logging_collector postgresql.*.max_parallel_workers
+                              postgresql.*.max_worker_processes postgresql.*.max_replication_slots postgresql.*.ssl_m*_version
+                              postgresql.*.wal_keep_size postgresql.*.wal_level postgresql.*.wal_log_hints
+                              postgresql.*.wal_*_timeout postgresql.*.shared_preload_libraries
                             PLANNED /annotations.cnpg.io/hibernation /annotations.cnpg.io/podPatch
                               /annotations.cnpg.io/reloadedAt
                             UNKNOWN /annotations.*cnpg.io

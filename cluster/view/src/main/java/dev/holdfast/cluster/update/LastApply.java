@@ -1,6 +1,5 @@
 package dev.holdfast.cluster.update;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,32 +28,30 @@ record LastApply(Source source, @Nullable Object fields) {
         NONE
     }
 
-    /** Reads the record of a stored object. Its applier is the manager with the most fields. */
+    /**
+     * Reads the record of a stored object. There is none if several managers may be its applier.
+     */
     static LastApply of(Map<?, ?> stored) {
         Map<?, ?> metadata = asMap(stored.get("metadata"));
-        Optional<Map<?, ?>> applier =
+        List<Map<?, ?>> managers =
                 (metadata.get("managedFields") instanceof List<?> all ? all : List.of())
                         .stream()
                                 .<Map<?, ?>>map(LastApply::asMap)
-                                .filter(entry -> entry.get("subresource") == null)
-                                .max(
-                                        Comparator.comparingInt(entry ->
-                                                String.valueOf(
-                                                                asMap(entry.get("fieldsV1"))
-                                                                        .get("f:spec"))
-                                                        .length()));
-        Optional<LastApply> managed =
-                applier.map(entry ->
-                        new LastApply(
-                                "Apply".equals(entry.get("operation"))
-                                        ? Source.APPLIED_FIELDS
-                                        : Source.UPDATED_FIELDS,
-                                entry.get("fieldsV1")));
+                                .filter(entry ->
+                                        entry.get("subresource") == null
+                                                && asMap(entry.get("fieldsV1"))
+                                                        .containsKey("f:spec"))
+                                .toList();
+        List<Map<?, ?>> appliers =
+                managers.stream().anyMatch(LastApply::applies)
+                        ? managers.stream().filter(LastApply::applies).toList()
+                        : managers;
+        if (appliers.size() > 1) {
+            return new LastApply(Source.NONE, null);
+        }
+        Optional<LastApply> managed = appliers.stream().findFirst().map(LastApply::ofManager);
         // The annotation may be left over from before Helm took the object over.
-        boolean current =
-                managed.filter(its ->
-                                its.at("metadata").at("annotations").at(ANNOTATION).fields == null)
-                        .isEmpty();
+        boolean current = managed.map(LastApply::hasAnnotation).orElse(true);
         if (current && asMap(metadata.get("annotations")).get(ANNOTATION) instanceof String json) {
             try {
                 return new LastApply(
@@ -64,6 +61,26 @@ record LastApply(Source source, @Nullable Object fields) {
             }
         }
         return managed.orElse(new LastApply(Source.NONE, null));
+    }
+
+    private static LastApply ofManager(Map<?, ?> entry) {
+        return new LastApply(
+                "Apply".equals(entry.get("operation"))
+                        ? Source.APPLIED_FIELDS
+                        : Source.UPDATED_FIELDS,
+                entry.get("fieldsV1"));
+    }
+
+    /** An operator that writes its resource back, and {@code kubectl edit}, are managers too. */
+    private static boolean applies(Map<?, ?> entry) {
+        LastApply its = ofManager(entry);
+        return its.source == Source.APPLIED_FIELDS
+                || its.hasAnnotation()
+                || String.valueOf(entry.get("manager")).startsWith("helm");
+    }
+
+    private boolean hasAnnotation() {
+        return at("metadata").at("annotations").at(ANNOTATION).fields != null;
     }
 
     private static Map<?, ?> asMap(@Nullable Object value) {

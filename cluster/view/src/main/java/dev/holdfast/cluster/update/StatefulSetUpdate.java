@@ -62,9 +62,16 @@ public final class StatefulSetUpdate {
         }
         boolean acts =
                 !replaced.isEmpty() || (stored != null && stored.replicas() != set.replicas());
+        // With Parallel, only a pod that the update does not replace holds it up.
+        List<PodState> awaited =
+                set.parallel()
+                        ? down.stream()
+                                .filter(pod -> !replaced.isEmpty() && !replaced.contains(pod))
+                                .toList()
+                        : down;
         comparison.add(
-                acts && !set.parallel() && !down.isEmpty()
-                        ? PodUpdate.waiting(set.key(), PodUpdate.Controller.STATEFUL_SET, down)
+                acts && !awaited.isEmpty()
+                        ? PodUpdate.waiting(set.key(), PodUpdate.Controller.STATEFUL_SET, awaited)
                         : PodUpdate.inPlace(
                                 set.key(),
                                 PodUpdate.Controller.STATEFUL_SET,

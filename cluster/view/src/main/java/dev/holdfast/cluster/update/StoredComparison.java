@@ -110,16 +110,21 @@ public final class StoredComparison {
 
     private ObjectChange of(ObjectId id, FieldDifference field, FieldEffects.Effect effect) {
         boolean certain = field.kind() == FieldDifference.Kind.CHANGED;
-        if (effect == FieldEffects.Effect.UNKNOWN
-                || (effect == FieldEffects.Effect.REFUSED && certain && isStored(id, field))) {
+        boolean refused = effect == FieldEffects.Effect.REFUSED && certain && isStored(id, field);
+        boolean mayBeRemoved =
+                !certain
+                        && field.stored().isPresent()
+                        && (effect == FieldEffects.Effect.REFUSED
+                                || effect == FieldEffects.Effect.STORAGE);
+        if (effect == FieldEffects.Effect.UNKNOWN || refused || mayBeRemoved) {
             fields.add(
                     new ChangedField(
                             id.kind() + " " + key(id),
                             Printable.escape(
-                                    effect == FieldEffects.Effect.REFUSED
+                                    refused
                                             ? String.join(".", field.path().subList(0, 2))
                                             : field.text()),
-                            effect == FieldEffects.Effect.REFUSED));
+                            refused));
         }
         Replacement pods =
                 switch (effect) {
@@ -191,6 +196,11 @@ public final class StoredComparison {
     /** Returns {@code namespace/name}. */
     public static String key(ObjectId id) {
         return id.namespace() + "/" + id.name();
+    }
+
+    /** Notes that a running pod without a controller gets another image. */
+    void changesBarePod(ObjectId id) {
+        fields.add(new ChangedField(id.kind() + " " + key(id), "spec.containers.image", false));
     }
 
     /** Records what a controller would do. */

@@ -5,6 +5,7 @@ import dev.holdfast.cluster.document.MalformedObjectException;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.manifest.PodUpdate;
+import dev.holdfast.view.pod.Software;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,9 @@ public final class WorkloadUpdate {
                                                 || it == PodUpdate.Controller.REPLICA_SET)
                                 .isPresent()
                         || spec.at("updateStrategy").at("type").text().equals("OnDelete");
+        if (id.kind().equals("Pod") && running.stream().anyMatch(pod -> hasOtherImage(spec, pod))) {
+            comparison.changesBarePod(id);
+        }
         Replacement ofTemplate = comparison.of(id, manifest).pods();
         // During an update, the pods' own fields must tell which template they have.
         Replacement ofAny = isRolledOut(running) ? ofTemplate : Replacement.MAYBE;
@@ -67,6 +71,15 @@ public final class WorkloadUpdate {
                 replaced.add(pod);
             }
         }
+    }
+
+    /** The kubelet restarts such a container at once, whatever else is down. */
+    private static boolean hasOtherImage(Field spec, PodState pod) {
+        List<String> images =
+                pod.software().containers().stream().map(Software.Container::image).toList();
+        return !images.isEmpty()
+                && spec.at("containers").items().stream()
+                        .anyMatch(wanted -> !images.contains(wanted.at("image").text()));
     }
 
     private static Optional<PodUpdate.Controller> controller(ObjectId id, Field spec) {
@@ -159,6 +172,7 @@ public final class WorkloadUpdate {
      * @param made the pods that the workload lacks once the replaced ones are gone
      */
     public void record(List<PodState> made) {
+
         // Without a new template, more replicas are no update. A paused Deployment makes no first
         // ReplicaSet.
         boolean updates = !replaced.isEmpty() || !kept.isEmpty() || wasNeverRolledOut;

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param operator present if the budget belongs to an operator that removes it under known
  *     conditions
  * @param stuck whether the pods must go one after the other, and the first cannot run on another
- *     node
+ *     node; or whether pods that are not Ready would be held even if they were
  * @param insteadOfEdit what to do if the database needs the budget, or an operator would undo an
  *     edit
  */
@@ -68,7 +68,7 @@ public record BudgetHold(
         return !ends()
                 && (operator.isPresent()
                         ? !remedy().mayEndByItself()
-                        : kind != Kind.SPENT && kind != Kind.UNREADY);
+                        : stuck || (kind != Kind.SPENT && kind != Kind.UNREADY));
     }
 
     /**
@@ -159,7 +159,7 @@ public record BudgetHold(
             return operator.get().remedy();
         }
         String budget = budgets.getFirst();
-        if (stuck) {
+        if (stuck && kind == Kind.IN_TURN) {
             return insteadOfEdit.orElse(new BudgetRemedy.EditBudget(namespace, budget));
         }
         return switch (kind) {

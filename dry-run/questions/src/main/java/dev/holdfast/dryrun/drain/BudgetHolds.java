@@ -178,8 +178,11 @@ public final class BudgetHolds {
                                 .map(it ->
                                         operators.outlook(
                                                 it, counted.getFirst(), nodes::contains, waits)),
-                        kind == Kind.IN_TURN
-                                && counted.stream().filter(waits).count() >= count.allowed(),
+                        kind == Kind.UNREADY
+                                ? allowsNone(budget, count, counted)
+                                : kind == Kind.IN_TURN
+                                        && counted.stream().filter(waits).count()
+                                                >= count.allowed(),
                         insteadOfEdit(
                                 budget,
                                 kind,
@@ -195,9 +198,12 @@ public final class BudgetHolds {
         if (held.stream().noneMatch(PodState::ready)) {
             return Kind.UNREADY;
         }
-        return count.mayBeDown() == 0 && !awaitsMorePods(budget, count, held.getFirst())
-                ? Kind.NEVER
-                : Kind.SPENT;
+        return allowsNone(budget, count, held) ? Kind.NEVER : Kind.SPENT;
+    }
+
+    /** Whether a budget would allow no eviction even with all its pods Ready. */
+    private boolean allowsNone(DisruptionBudget budget, Count count, List<PodState> held) {
+        return count.mayBeDown() == 0 && !awaitsMorePods(budget, count, held.getFirst());
     }
 
     /**

@@ -135,7 +135,7 @@ final class UpdateReplay {
                             .formatted(update.key(), first.name()),
                     ToDo.of(
                             update.controller() == PodUpdate.Controller.STATEFUL_SET
-                                    ? "wait for that pod, or repair it. If this change is the repair, apply it and then delete the pod, since podManagementPolicy: OrderedReady does not replace it"
+                                    ? "wait for that pod, or repair it. If this change is the repair, apply it and then delete the pod, since the StatefulSet does not replace it"
                                     : "wait for that pod, or repair it"));
         }
         if (update.controller() == PodUpdate.Controller.PAUSED_DEPLOYMENT

@@ -41,18 +41,21 @@ final class BudgetHoldTest {
                 false);
     }
 
+    private Situation situation(DisruptionBudgets budgets) {
+        return new Situation(
+                cluster.view(),
+                List.of(),
+                PresetResources.NONE,
+                NOW,
+                true,
+                List.of(),
+                budgets,
+                NamespaceScope.ALL);
+    }
+
     private DrainCheck drain(String node, DisruptionBudgets budgets) {
-        Situation situation =
-                new Situation(
-                        cluster.view(),
-                        List.of(),
-                        PresetResources.NONE,
-                        NOW,
-                        true,
-                        List.of(),
-                        budgets,
-                        NamespaceScope.ALL);
-        DrainCheck check = DrainCheck.ofNode(situation, Databases.without(cluster.view()), node);
+        DrainCheck check =
+                DrainCheck.ofNode(situation(budgets), Databases.without(cluster.view()), node);
         assertThat(check.answer().allowed())
                 .as("only a budget that never allows the eviction is a no")
                 .isEqualTo(
@@ -129,6 +132,17 @@ final class BudgetHoldTest {
 
         assertThat(causes("b1", budget("web", 1, false))).containsExactly("unready");
         assertThat(causes("b1", budget("web", 1, true))).isEmpty();
+    }
+
+    @Test
+    void anUnreadyPodThatWouldBeHeldOnceReadyIsANo() {
+        cluster.change("web-2", pod -> pod.ready = false);
+        Situation situation = situation(DisruptionBudgets.of(List.of(budget("web", 0, false))));
+
+        DrainCheck check = DrainCheck.ofNode(situation, Databases.without(cluster.view()), "b1");
+
+        assertThat(check.answer().allowed()).isFalse();
+        assertThat(check.budgets().getFirst().remedy().text()).contains("AlwaysAllow");
     }
 
     @Test

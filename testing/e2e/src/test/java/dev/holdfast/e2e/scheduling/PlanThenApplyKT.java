@@ -151,6 +151,17 @@ final class PlanThenApplyKT {
         assertThat(outcome.summary()).startsWith("No: the rolling update");
     }
 
+    @Test
+    void soDoesAValueThatAServerSideApplyRemoves() {
+        UpdateTrial.Outcome outcome =
+                new UpdateTrial(cluster, RunningWorkload.web(1, true, "{type: RollingUpdate}"))
+                        .serverSide()
+                        .replacing(", value: info", "");
+
+        assertThat(outcome.fault()).contains("the update does not end");
+        assertThat(outcome.summary()).startsWith("No: the rolling update");
+    }
+
     @ParameterizedTest
     @CsvSource({"v3.6.0, v3.6.0", "v3.6.0, v3.6.1"})
     void anUnchangedManifestAndANewImageGetAYes(String old, String next) {

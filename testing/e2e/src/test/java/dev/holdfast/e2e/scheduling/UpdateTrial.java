@@ -52,6 +52,7 @@ final class UpdateTrial {
     private final RunningWorkload workload;
     private final String namespace;
     private final ObjectNode manifest;
+    private String[] apply = {"apply"};
 
     /**
      * What the plan said, and what then went wrong.
@@ -119,9 +120,15 @@ final class UpdateTrial {
         return run(() -> YAML.readTree(workload.manifest().replace(old, next)), true);
     }
 
+    /** Applies as Flux does, which leaves no annotation with the last manifest. */
+    UpdateTrial serverSide() {
+        apply = new String[] {"apply", "--server-side", "--field-manager=flux"};
+        return this;
+    }
+
     private Outcome run(Supplier<JsonNode> edit, boolean triesNo) {
         try {
-            cluster.in(namespace).apply(manifest.toString());
+            kubectl(manifest, apply).orThrow();
             cluster.await(() -> hasEnded(stored()), Duration.ofMinutes(2), "the workload runs");
             cluster.await(() -> keepDown(), "the members are down");
             JsonNode edited = edit.get();
@@ -201,7 +208,7 @@ final class UpdateTrial {
                 };
         try (SharedIndexInformer<Pod> _ =
                 cluster.client().pods().inNamespace(namespace).inform(new PodEvents(see))) {
-            CommandResult applied = kubectl(edited, "apply");
+            CommandResult applied = kubectl(edited, apply);
             if (applied.exitCode() != 0) {
                 return Optional.of("it is refused: " + applied.errors());
             }
