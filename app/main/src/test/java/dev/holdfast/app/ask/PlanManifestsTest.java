@@ -291,7 +291,7 @@ final class PlanManifestsTest {
                                                 "v1",
                                                 "Pod",
                                                 "wiki-0",
-                                                "spec: {%scontainers: [{name: c, image: 'wiki:2'}]}"
+                                                "spec: {%scontainers: [{name: c, image: 'registry.example/wiki:1'}]}"
                                                         .formatted(CLAIM)),
                                         "-ojson"));
 
