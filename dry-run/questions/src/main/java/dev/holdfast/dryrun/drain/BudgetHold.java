@@ -67,8 +67,26 @@ public record BudgetHold(
     public boolean isEndless() {
         return !ends()
                 && (operator.isPresent()
-                        ? !remedy().mayEndByItself()
+                        ? byCause().anyMatch(hold -> !hold.remedy().mayEndByItself())
                         : stuck || (kind != Kind.SPENT && kind != Kind.UNREADY));
+    }
+
+    /** Returns this hold, and one for each further cause for which an operator keeps its budget. */
+    private Stream<BudgetHold> byCause() {
+        return Stream.concat(
+                Stream.of(this),
+                operator.stream()
+                        .flatMap(outlook -> outlook.further().stream())
+                        .map(cause ->
+                                new BudgetHold(
+                                        kind,
+                                        namespace,
+                                        budgets,
+                                        pods,
+                                        count,
+                                        Optional.of(cause),
+                                        stuck,
+                                        insteadOfEdit)));
     }
 
     /**
@@ -79,6 +97,7 @@ public record BudgetHold(
         List<Reason> reasons =
                 holds.stream()
                         .filter(BudgetHold::isEndless)
+                        .flatMap(BudgetHold::byCause)
                         .map(hold ->
                                 Reason.of(ReasonCode.BUDGET, hold.text(), List.of(hold.remedy())))
                         .toList();

@@ -16,9 +16,12 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.StorageSystemState;
 import dev.holdfast.view.database.BudgetCondition;
 import dev.holdfast.view.storage.StorageHabit;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,13 +53,24 @@ public final class OperatorBudgets {
      * What an operator will do about a budget that allows no eviction.
      *
      * @param unless why it does not lift the budget after a cordon, as a clause; absent if it does
+     * @param further the other causes that keep the budget, where they need another remedy
      */
-    public record Outlook(Optional<String> unless, Remedy remedy) {
+    public record Outlook(Optional<String> unless, Remedy remedy, List<Outlook> further) {
         private static final Outlook LIFTS =
-                new Outlook(Optional.empty(), new BudgetRemedy.AwaitOperator());
+                new Outlook(Optional.empty(), new BudgetRemedy.AwaitOperator(), List.of());
 
         Outlook(String unless, Remedy remedy) {
-            this(Optional.of(unless), remedy);
+            this(Optional.of(unless), remedy, List.of());
+        }
+
+        /** Joins causes of which each keeps the budget by itself. */
+        static Optional<Outlook> ofAll(Stream<Outlook> causes) {
+            Set<Remedy> remedies = new HashSet<>();
+            List<Outlook> all = causes.filter(cause -> remedies.add(cause.remedy)).toList();
+            return all.stream()
+                    .findFirst()
+                    .map(first ->
+                            new Outlook(first.unless, first.remedy, all.subList(1, all.size())));
         }
     }
 

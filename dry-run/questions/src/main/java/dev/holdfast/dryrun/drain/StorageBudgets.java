@@ -266,13 +266,13 @@ public final class StorageBudgets {
      * @param isDrained tests whether a node is part of the drain
      */
     Optional<Outlook> blockedByCopies(String system, String node, Predicate<String> isDrained) {
-        return withDataOn(system, node)
-                .flatMap(repair ->
-                        (repair.does(StorageHabit.MOVES_ALL)
-                                        ? blockedByMove(repair, node, isDrained)
-                                        : blockedByLastCopy(repair, node, isDrained))
-                                .stream())
-                .findFirst();
+        return Outlook.ofAll(
+                withDataOn(system, node)
+                        .flatMap(repair ->
+                                (repair.does(StorageHabit.MOVES_ALL)
+                                                ? blockedByMove(repair, node, isDrained)
+                                                : blockedByLastCopy(repair, node, isDrained))
+                                        .stream()));
     }
 
     /**
