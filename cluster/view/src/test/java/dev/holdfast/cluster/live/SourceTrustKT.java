@@ -211,10 +211,15 @@ class SourceTrustKT {
                                     .noneMatch(
                                             each -> each.resource().equals("disks.acme.example")),
                     "a group that is known not to be served");
-            assertThat(requireNonNull(live.view().volume(name)).copies())
-                    .isEqualTo(
-                            new Copies.Unknown(
-                                    "no Disk object was found; a dump must include disks.acme.example"));
+            // The view follows the list of sources.
+            await(
+                    () ->
+                            requireNonNull(live.view().volume(name))
+                                    .copies()
+                                    .equals(
+                                            new Copies.Unknown(
+                                                    "no Disk object was found; a dump must include disks.acme.example")),
+                    "unknown copies with their new cause");
         }
     }
 

@@ -133,7 +133,7 @@ final class MapIT {
 
         assertThat(nodesOf(".pod-pending[data-pod='db/pay-2']")).containsExactly("b1");
         assertThat(nodesOf("[data-copy='db/pay-2'] .is-stale")).containsExactly("a1", "a3");
-        assertThat(each("td .bad", "it.textContent")).contains("volume lost");
+        assertThat(each("td .bad", "it.textContent")).contains("✕volume lost");
     }
 
     @Test
