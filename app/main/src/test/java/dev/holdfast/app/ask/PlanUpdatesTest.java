@@ -182,6 +182,42 @@ final class PlanUpdatesTest {
                 .contains("the update of db/kv does not begin until kv-5 is Ready");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce]}} | 0 Yes",
+                "{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], volumeAttributesClassName: fast}} | 1 No: the API server would refuse StatefulSet db/kv: its volumeClaimTemplates cannot be changed. To do",
+                "{metadata: {name: data, annotations: {a: b}}, spec: {accessModes: [ReadWriteOnce]}} | 1 No: the API server would refuse",
+                "{metadata: {name: other}, spec: {accessModes: [ReadWriteOnce]}} | 1 No: the API server would refuse",
+                "{metadata: {name: data}} | 2 "
+            })
+    void noFieldOfAClaimTemplateMayChange(String template, String answer) {
+        String plain = "{metadata: {name: data}}";
+        run(
+                SET.replace(
+                        plain,
+                        "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], volumeMode: Filesystem}, status: {phase: Pending}}"),
+                3);
+
+        assertThat(said(cluster.apply(SET.replace(plain, template))))
+                .startsWith(answer)
+                .doesNotContain("Also: the API server");
+    }
+
+    @Test
+    void aDaemonSetThatWouldLoseAllItsPodsIsUnknown() {
+        cluster.add(
+                "{apiVersion: v1, kind: Pod, metadata: {name: agent-x, namespace: db, ownerReferences: [{kind: DaemonSet, name: agent, controller: true}]}, spec: {nodeName: a1, containers: [{name: c}]}}");
+
+        assertThat(
+                        said(
+                                cluster.apply(
+                                        "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: agent}, spec: {template: {spec: {nodeSelector: {gpu: nvidea}, containers: [{name: c}]}}}}")))
+                .startsWith("2 ")
+                .contains("DaemonSet db/agent would select no node");
+    }
+
     @Test
     void anImmutableFieldThatTheManifestLacksIsNamed() {
         run(SET, 3);

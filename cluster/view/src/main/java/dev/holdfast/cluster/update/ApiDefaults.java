@@ -26,7 +26,7 @@ final class ApiDefaults {
                             initialDelaySeconds=0 timeoutSeconds=1 periodSeconds=10 successThreshold=1
                             failureThreshold=3 httpGet.path=/ httpGet.scheme=HTTP defaultMode=420
                             fieldRef.apiVersion=v1 divisor=0 expirationSeconds=3600 volumeMode=Filesystem
-                            podManagementPolicy=OrderedReady paused=false partition=0
+                            podManagementPolicy=OrderedReady paused=false partition=0 status.phase=Pending
                             strategy.type=RollingUpdate strategy.rollingUpdate.maxSurge=25%
                             strategy.rollingUpdate.maxUnavailable=25% updateStrategy.type=RollingUpdate
                             updateStrategy.rollingUpdate.maxSurge=0 updateStrategy.rollingUpdate.maxUnavailable=1
@@ -43,6 +43,7 @@ final class ApiDefaults {
     private static final Set<String> EMPTY_OBJECTS =
             Set.of(
                     "metadata",
+                    "status",
                     "labels",
                     "annotations",
                     "matchLabels",

@@ -38,8 +38,9 @@ final class FieldEffects {
     private static final String WORKLOAD =
             """
             REPLACES template
-            REFUSED selector serviceName podManagementPolicy
-            PLANNED /* replicas ordinals strategy updateStrategy paused volumeClaimTemplates
+            PLANNED volumeClaimTemplates.apiVersion volumeClaimTemplates.kind
+            REFUSED selector serviceName podManagementPolicy volumeClaimTemplates
+            PLANNED /* replicas ordinals strategy updateStrategy paused
               persistentVolumeClaimRetentionPolicy minReadySeconds revisionHistoryLimit progressDeadlineSeconds
             """;
 

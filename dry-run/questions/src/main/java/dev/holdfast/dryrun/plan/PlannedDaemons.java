@@ -67,6 +67,13 @@ record PlannedDaemons(PlannedAdmission admission, PlanObjections objections, Ste
                                                 .toList()))
                         .filter(node -> NodeFit.admits(view, selecting, node))
                         .toList();
+        if (nodes.isEmpty() && served.isEmpty() && !daemonSet.leaving().isEmpty()) {
+            objections.podMayNotStart(
+                    "DaemonSet %s would select no node, and lose all its pods"
+                            .formatted(daemonSet.key()),
+                    ToDo.of(
+                            "correct its nodeSelector, affinity and tolerations, or label the nodes first"));
+        }
         NodeFit.notModelled(view, admitted).forEach(objections::notModelled);
         NodeFit room = new NodeFit(after);
         Map<Boolean, List<NodeState>> fitting =

@@ -123,7 +123,9 @@ record StoredObjects(ClusterView before, ClusterView after, PlanObjections objec
     /** Reports the changed fields of workloads and operators' resources that cannot be replayed. */
     void check(List<ChangedField> fields) {
         for (ChangedField field : fields) {
-            if (field.refused()) {
+            if (field.refused() && field.path().equals("spec.volumeClaimTemplates")) {
+                refuseTemplates(field.object());
+            } else if (field.refused()) {
                 refuse(
                         field.object(),
                         "its " + field.path() + " cannot be changed",
@@ -148,11 +150,15 @@ record StoredObjects(ClusterView before, ClusterView after, PlanObjections objec
         }
         @Nullable StatefulSetState stored = before.owner(applied.namespace(), applied.name());
         if (stored != null && differ(templates(stored), templates(applied))) {
-            refuse(
-                    "StatefulSet " + applied.key(),
-                    "its volumeClaimTemplates cannot be changed",
-                    "leave the templates as they are, and change the PVCs themselves. Or delete the StatefulSet with --cascade=orphan first, which keeps its pods and PVCs");
+            refuseTemplates("StatefulSet " + applied.key());
         }
+    }
+
+    private void refuseTemplates(String statefulSet) {
+        refuse(
+                statefulSet,
+                "its volumeClaimTemplates cannot be changed",
+                "leave the templates as they are, and change the PVCs themselves. Or delete the StatefulSet with --cascade=orphan first, which keeps its pods and PVCs");
     }
 
     /** The claims of ephemeral volumes are part of the pod template, which may change. */

@@ -15,12 +15,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -179,6 +181,7 @@ final class PlanThenApplyKT {
 
     @Tag("full")
     @Test
+    @Timeout(value = 60, unit = TimeUnit.MINUTES)
     void norDoesAnyOfManyEdits() {
         long first = Long.getLong("holdfast.seed", 1);
         UpdateTrial.ofSeeds(

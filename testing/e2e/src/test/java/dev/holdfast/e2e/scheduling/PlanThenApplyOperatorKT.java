@@ -6,10 +6,12 @@ import dev.holdfast.harness.CloudNativePg;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Plans edits of a running Cluster, and applies them to the real CloudNativePG; see {@link
@@ -41,6 +43,7 @@ final class PlanThenApplyOperatorKT {
 
     @Tag("full")
     @Test
+    @Timeout(value = 60, unit = TimeUnit.MINUTES)
     void noRandomEditGetsAFalseYes() {
         long first = Long.getLong("holdfast.seed", 1);
         UpdateTrial.ofSeeds(
