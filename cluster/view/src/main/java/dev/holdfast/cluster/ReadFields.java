@@ -84,7 +84,8 @@ final class ReadFields {
                     at(copy, "parameters")
                             .replaceAll((key, value) ->
                                     storageClass.layout().read().contains(key)
-                                                    || CloudDisks.reads(storageClass, key)
+                                                    || CloudDisks.reads(
+                                                            storageClass.provisioner(), key)
                                             ? value
                                             : leftOut(value));
             case ObservedObject.OfPolicy _ ->

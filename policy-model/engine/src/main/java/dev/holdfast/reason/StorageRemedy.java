@@ -400,10 +400,8 @@ public sealed interface StorageRemedy extends Remedy {
     record Unpin(String subject, String system) implements StorageRemedy {
         @Override
         public String action() {
-            return system.equalsIgnoreCase("longhorn")
-                    ? "%s has dataLocality: strict-local, which ties it to its node. Stop its pod, and set best-effort on the detached Volume; Longhorn can then move it"
-                            .formatted(subject)
-                    : new Remedy.MoveVolume(subject).action();
+            return "a setting such as dataLocality: strict-local ties %s to its node. Stop its pod, and change that setting on the detached volume; %s can then move it"
+                    .formatted(subject, system);
         }
     }
 }

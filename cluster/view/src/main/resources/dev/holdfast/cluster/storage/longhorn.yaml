@@ -100,6 +100,7 @@ pods:
       - {path: metadata.name, in: [node-drain-policy]}
       - {path: value, in: [always-allow]}
     detached:
+      called: "Longhorn's node-drain-policy: allow-if-replica-is-stopped"
       resource: {group: longhorn.io, version: v1beta2, plural: settings, kind: Setting, namespaced: true}
       when:
       - {path: metadata.name, in: [node-drain-policy]}

@@ -349,8 +349,14 @@ public final class StorageBudgets {
                 && view.usersOf(volume.volume().name()).stream()
                         .anyMatch(pod -> !view.policiesOf(pod).isEmpty())) {
             return new Remedy.InWords(
-                    "add a node that can take the member and the copy of volume %s without making a goal worse, usually in the same zone; the copy then follows its pod. Or, if the member may be down until its node is back, set Longhorn's node-drain-policy to allow-if-replica-is-stopped"
-                            .formatted(volume.claim()));
+                    "add a node that can take the member and the copy of volume %s without making a goal worse, usually in the same zone; the copy then follows its pod%s"
+                            .formatted(
+                                    volume.claim(),
+                                    volume.settingOf(StorageHabit.LIFTS_DETACHED)
+                                            .map(
+                                                    ". Or, if the member may be down until its node is back, set "
+                                                            ::concat)
+                                            .orElse("")));
         }
         return volume.listed().traits().pinned()
                 ? new StorageRemedy.Unpin(volume.subject(), volume.listed().system())

@@ -114,7 +114,7 @@ final class NewClaimVolumes {
         if (driver.isEmpty() || Provisioning.isLocal(storageClass)) {
             return Optional.of(Kind.WITH_POD);
         }
-        return CloudDisks.of(storageClass)
+        return CloudDisks.of(storageClass.provisioner(), storageClass.terms().parameters())
                 .filter(_ -> storageClass.stored().isEmpty())
                 .map(reach ->
                         switch (reach) {

@@ -5,7 +5,6 @@ import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.NodeSize;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.Copies;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatefulSetState;
 import java.util.List;
@@ -29,12 +28,10 @@ final class SinglePodTie {
 
     private static Optional<String> ofPin(ClusterView view, PodState pod) {
         return DataVolume.allOf(view, pod).stream()
-                .filter(data ->
-                        data.isPinned()
-                                && data.copies() instanceof Copies.Listed listed
-                                && listed.system().equalsIgnoreCase("longhorn"))
+                .filter(DataVolume::isPinned)
                 .findFirst()
-                .map(_ -> "its volume has dataLocality: strict-local");
+                .map(_ ->
+                        "a setting such as dataLocality: strict-local ties its volume to that node");
     }
 
     private static Optional<String> ofLostVote(ClusterView view, PodState pod) {

@@ -1,7 +1,6 @@
 package dev.holdfast.view.storage;
 
 import dev.holdfast.policy.WellKnown;
-import dev.holdfast.view.StorageClassState;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -61,8 +60,8 @@ public final class CloudDisks {
      * Whether the value of a class's parameter tells how far its disks reach. Both drivers ignore
      * case.
      */
-    public static boolean reads(StorageClassState made, String parameter) {
-        String driver = CsiMigration.driverOf(made.provisioner());
+    public static boolean reads(String provisioner, String parameter) {
+        String driver = CsiMigration.driverOf(provisioner);
         String key = parameter.toLowerCase(Locale.ROOT);
         return GOOGLE.contains(driver)
                 ? Set.of("replication-type", "type").contains(key)
@@ -73,11 +72,11 @@ public final class CloudDisks {
      * Returns how far the new disks of a class reach; empty if its driver is none of a cloud's
      * disks.
      */
-    public static Optional<Reach> of(StorageClassState made) {
-        String driver = CsiMigration.driverOf(made.provisioner());
+    public static Optional<Reach> of(String provisioner, Map<String, String> parameters) {
+        String driver = CsiMigration.driverOf(provisioner);
         List<String> values =
-                made.terms().parameters().entrySet().stream()
-                        .filter(each -> reads(made, each.getKey()))
+                parameters.entrySet().stream()
+                        .filter(each -> reads(provisioner, each.getKey()))
                         .map(each -> each.getValue().toLowerCase(Locale.ROOT))
                         .toList();
         if (values.contains("regional-pd")

@@ -145,32 +145,26 @@ final class RunningClusterKT {
         Terminal developer = Terminal.ofDeveloper(folder);
         Terminal job =
                 developer
-                        .withOnPath(developer.installed("scripts/tool", "jq").resolveSibling(""))
                         .withOnPath(
                                 developer
                                         .installed("testing/harness/helm/build")
                                         .resolveSibling(""))
                         .withOnPath(Path.of(cluster.kubectlProgram()).resolveSibling(""))
                         .with("KUBECONFIG", cluster.kubeconfigFor("job"));
-        List<String> scripts = blocks(page, "sh");
-        String release = scripts.get(0);
-        String dataSurvives = scripts.get(1);
-        String allPlanned = scripts.get(2);
+        String release = blocks(page, "sh").getFirst();
 
         expect(0, job, row(page, "A Helm chart"), "Planned: Deployment");
-        expect(0, job, row(page, "A Kustomize folder"), "Not checked: HelmRelease");
+        expect(2, job, row(page, "A Kustomize folder"), "Unknown: HelmRelease");
         expect(
                 0,
                 job,
                 row(page, "A folder of plain files").replace("FOLDER", "plain"),
                 "Planned: Deployment");
-        expect(1, job, "kubectl kustomize FOLDER > rendered.yaml\n" + allPlanned, "false");
+
         expect(0, job, release, "Planned: 2 workloads");
-        expect(0, job, allPlanned, "true");
-        expect(0, job, dataSurvives, "true");
+
         write("values.yaml", "storageClass: one-copy");
-        expect(0, job, release, "Yes for the pods, but the data of");
-        expect(1, job, dataSurvives, "false");
+        expect(1, job, release, "No: the data of");
     }
 
     /** Writes a chart, a Kustomize folder with its HelmRelease and backups, and plain files. */
@@ -303,13 +297,21 @@ final class RunningClusterKT {
                 .contains("PodDisruptionBudget")
                 .doesNotContain("MARKER", "managedFields");
         assertThat(Run.of("drain-check", node, "--state", all).out())
-                .startsWith(node + " may be drained");
+                .startsWith(node + " must not be drained:\n  HF4007")
+                .isEqualTo(ask(cluster.kubeconfig(), "drain-check", node).out());
         assertThat(Run.of("survive", one).out())
                 .isEqualToIgnoringWhitespace(
                         ask(cluster.kubeconfig(), "survive", "-n", namespace)
                                 .out()
                                 .replace("-A shows all namespaces.", "The cluster may have more."));
-        assertThat(Run.of("drain-check", node, "--state", one).exitCode())
+        cluster.kubectl("delete", "pdb", "store", "-n", namespace).orThrow();
+        assertThat(
+                        Run.of(
+                                        "drain-check",
+                                        node,
+                                        "--state",
+                                        dump(cluster.kubeconfig(), "-n", namespace))
+                                .exitCode())
                 .isEqualTo(ExitCode.CANNOT_TELL);
         Run unknown = Run.of("drain-check", node, "--state", partial);
         assertThat(unknown.out()).isEqualTo(ask(limited, "drain-check", node).out());

@@ -52,6 +52,10 @@ final class UpdateTrial {
     private final RunningWorkload workload;
     private final String namespace;
     private final ObjectNode manifest;
+
+    /** Whether the members that are to be down may be up for now. */
+    private boolean recovers;
+
     private String[] apply = {"apply"};
 
     /**
@@ -212,7 +216,9 @@ final class UpdateTrial {
             if (applied.exitCode() != 0) {
                 return Optional.of("it is refused: " + applied.errors());
             }
-            boolean ended = ends(Duration.ofSeconds((patient ? 60 : 6) * (isOperated() ? 4L : 1L)));
+            Duration limit = Duration.ofSeconds((patient ? 60 : 6) * (isOperated() ? 4L : 1L));
+            boolean ended =
+                    isOperated() && !workload.down().isEmpty() ? nothingWaits(limit) : ends(limit);
             if (lostQuorum.get()) {
                 return Optional.of("the quorum is lost");
             }
@@ -241,6 +247,27 @@ final class UpdateTrial {
         }
     }
 
+    /**
+     * An operator does not show that an update waits for a member. It begins once that member is
+     * back.
+     */
+    private boolean nothingWaits(Duration limit) {
+        LockSupport.parkNanos(OPERATOR_REACTS.toNanos());
+        Set<String> before = podIds();
+        recovers = true;
+        workload.down().forEach(pod -> cluster.setPodReady(namespace, pod, true));
+        boolean ended = ends(limit) && podIds().equals(before);
+        recovers = false;
+        cluster.await(() -> keepDown(), "the members are down again");
+        return ended;
+    }
+
+    private Set<String> podIds() {
+        return cluster.in(namespace).pods().stream()
+                .map(pod -> pod.getMetadata().getUid())
+                .collect(Collectors.toSet());
+    }
+
     private boolean ends(Duration limit) {
         Instant deadline = Instant.now().plus(limit);
         Instant lastBusy = Instant.now();
@@ -261,7 +288,7 @@ final class UpdateTrial {
                 cluster.in(namespace).pods().stream()
                         .filter(Namespaced::serves)
                         .map(pod -> pod.getMetadata().getName())
-                        .filter(workload.down()::contains)
+                        .filter(pod -> !recovers && workload.down().contains(pod))
                         .toList();
         up.forEach(pod -> cluster.setPodReady(namespace, pod, false));
         return up.isEmpty();
