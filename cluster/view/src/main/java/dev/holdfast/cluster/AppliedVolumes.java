@@ -45,7 +45,8 @@ final class AppliedVolumes {
     boolean addOrder(ObjectId id, Map<String, Object> object, ObjectReader reader) {
         Optional<Map<String, Object>> asClass =
                 Vendors.ALL.stream()
-                        .flatMap(vendor -> vendor.asStorageClass(id, Field.root(object)).stream())
+                        .flatMap(vendor ->
+                                vendor.asStorageClass(id.type(), Field.root(object)).stream())
                         .findFirst();
         if (asClass.flatMap(reader::read).orElse(null)
                 instanceof ObservedObject.OfStorageClass(var made)) {

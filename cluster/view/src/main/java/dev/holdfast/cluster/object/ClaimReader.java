@@ -43,7 +43,7 @@ public final class ClaimReader {
      *
      * @param ephemeral whether the template is that of a generic ephemeral volume
      */
-    static ClaimState made(
+    public static ClaimState made(
             String namespace,
             String name,
             Map<String, String> labels,

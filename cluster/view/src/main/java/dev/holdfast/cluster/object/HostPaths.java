@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * sockets, and hold no data of their own. The kind of the pod's controller and the path tell the
  * two apart.
  */
-enum HostPaths {
+public enum HostPaths {
     /** The pod has a claim, so its placement and its goals depend on no hostPath volume. */
     NONE,
     /**
@@ -70,7 +70,7 @@ enum HostPaths {
      *
      * @param owner the kind of the pod's controller, empty if it has none
      */
-    static HostPaths of(String owner) {
+    public static HostPaths of(String owner) {
         return switch (owner) {
             case "StatefulSet" -> ALL;
             case "ReplicaSet", "" -> OWN;

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * PodReader}, or named as not modelled (kube-scheduler 1.37, {@code
  * pkg/scheduler/framework/plugins}).
  */
-final class NeedsReader {
+public final class NeedsReader {
     private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
 
     /**
@@ -69,7 +69,7 @@ final class NeedsReader {
      * @param labels the pod's labels, which give the values for {@code matchLabelKeys}
      * @param ofOwner which hostPath volumes may hold its data, by the kind of its controller
      */
-    static PodNeeds read(
+    public static PodNeeds read(
             Field pod, Map<String, String> labels, HostPaths ofOwner, boolean hasClaims) {
         Field spec = pod.at("spec");
         HostPaths paths = hasClaims ? HostPaths.NONE : ofOwner;
@@ -180,7 +180,7 @@ final class NeedsReader {
     }
 
     /** Reads a label selector; empty if it cannot be read. An absent selector selects nothing. */
-    static Optional<LabelSelector> selector(Field selector) {
+    public static Optional<LabelSelector> selector(Field selector) {
         return selector.value() instanceof Map<?, ?> given
                 ? Optional.ofNullable(SELECTOR.read(given, new ArrayList<>()))
                 : Optional.of(LabelSelector.NOTHING).filter(_ -> !selector.isPresent());

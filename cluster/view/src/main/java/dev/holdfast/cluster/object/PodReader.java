@@ -61,7 +61,7 @@ public final class PodReader {
      * @param name the pod's name, which is also part of the names of its ephemeral claims
      * @param paths which hostPath volumes may hold its data
      */
-    static PodState read(Field pod, String namespace, String name, HostPaths paths) {
+    public static PodState read(Field pod, String namespace, String name, HostPaths paths) {
         Field metadata = pod.at("metadata");
         Field spec = pod.at("spec");
         Field status = pod.at("status");

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * settings. It also keeps short annotations in JSON, in which software such as Patroni reports its
  * state.
  */
-final class SoftwareReader {
+public final class SoftwareReader {
     /**
      * The longest JSON annotation that is kept. Patroni's has about 300 characters. Much longer
      * ones are copies of a whole spec.
@@ -29,7 +29,7 @@ final class SoftwareReader {
 
     private SoftwareReader() {}
 
-    static Software read(Field pod) {
+    public static Software read(Field pod) {
         try {
             Field spec = pod.at("spec");
             List<Software.Container> containers =

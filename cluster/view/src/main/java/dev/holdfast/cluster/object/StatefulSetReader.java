@@ -21,7 +21,7 @@ import java.util.Optional;
  * those of a scale-up. In the names of the template, {@link StatefulSetState#POD} stands for the
  * pod's name.
  */
-final class StatefulSetReader {
+public final class StatefulSetReader {
     private StatefulSetReader() {}
 
     /**
@@ -110,7 +110,7 @@ final class StatefulSetReader {
      * Returns the annotations of a pod template, with some of Holdfast's annotations on the
      * workload itself. Those apply to its pods too, and can be changed without restarting them.
      */
-    static Map<String, String> annotations(Field statefulSet, PodState template) {
+    public static Map<String, String> annotations(Field statefulSet, PodState template) {
         Map<String, String> all = new HashMap<>(template.annotations());
         for (String key :
                 List.of(

@@ -1,9 +1,14 @@
-package dev.holdfast.cluster.object;
+package dev.holdfast.cluster.update;
 
 import dev.holdfast.cluster.document.Field;
 import dev.holdfast.cluster.document.MalformedObjectException;
-import dev.holdfast.cluster.update.StoredComparison;
-import dev.holdfast.cluster.update.WorkloadUpdate;
+import dev.holdfast.cluster.object.ClaimReader;
+import dev.holdfast.cluster.object.HostPaths;
+import dev.holdfast.cluster.object.NeedsReader;
+import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.cluster.object.PodReader;
+import dev.holdfast.cluster.object.SoftwareReader;
+import dev.holdfast.cluster.object.StatefulSetReader;
 import dev.holdfast.fit.PodAdmission;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
