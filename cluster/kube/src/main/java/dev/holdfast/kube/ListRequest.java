@@ -105,7 +105,7 @@ public record ListRequest(
                 resource, namespace, selector, Optional.of(field), unread, limit, managers, cached);
     }
 
-    /** The same list with each object's {@code managedFields}. */
+    /** Returns this list request, changed so that each object keeps its {@code managedFields}. */
     ListRequest withManagers() {
         return new ListRequest(resource, namespace, selector, fields, unread, limit, true, cached);
     }
