@@ -42,8 +42,9 @@ import java.util.stream.Stream;
  * <p>A member serves while it is Ready and its disk is filled. A group writes whenever the members
  * that serve are enough, and only as few of them get the write as it must wait for: a quorum, or
  * the primary. So members that return on old disks and form a quorum have the last write from then
- * on, as after a failover. A new disk is filled only by a member that serves, and in some databases
- * never. In half of the stories whose database allows that, some data has a single copy.
+ * on, as after a failover. A new disk is filled only while its member and one that serves are
+ * Ready, and in some databases never. In half of the stories whose database allows that, some data
+ * has a single copy.
  *
  * <p>Each question is asked twice: without a report, and with a {@link TrueReport}.
  */
@@ -79,6 +80,12 @@ final class LastWrites {
     private final Map<Group, Set<Disk>> filled = new HashMap<>();
     private final Map<Group, Set<Disk>> holders = new HashMap<>();
 
+    /**
+     * The groups that wrote with fewer members. A larger one serves only once its quorum has those
+     * writes: ZooKeeper's leader syncs it first, and Raft commits the new members with the log.
+     */
+    private final Set<Group> grown = new HashSet<>();
+
     /** By the name of a member that is down, since when. */
     private final Map<String, Instant> downSince = new HashMap<>();
 
@@ -107,6 +114,7 @@ final class LastWrites {
     /** The database has written while this pod was no member. */
     void miss(PodState pod) {
         holders.values().forEach(disks -> disks.removeAll(diskOf(pod)));
+        grown.addAll(holders.keySet());
     }
 
     private Count count() {
@@ -197,7 +205,8 @@ final class LastWrites {
                 continue;
             }
             List<Disk> acknowledging = acknowledging(group, up, serving);
-            if (hasSource && acknowledging.size() > 1 && random.nextBoolean()) {
+            boolean catchesUp = grown.remove(group) || habits.writesToAll(group.role);
+            if (hasSource && acknowledging.size() > 1 && random.nextBoolean() && !catchesUp) {
                 // Nothing is written, so members that lag go on lagging. A resync copies all.
                 up.stream().filter(disk -> !before.contains(disk)).forEach(current::add);
             } else {
@@ -261,7 +270,10 @@ final class LastWrites {
         boolean hasSource = !Collections.disjoint(full, ready) && !habits.fillsNobody();
         created.forEach((disk, since) -> {
             if (group.members.contains(disk.member)
-                    && (first || (hasSource && !since.plus(FILLING).isAfter(world.now())))) {
+                    && (first
+                            || (hasSource
+                                    && ready.contains(disk)
+                                    && !since.plus(FILLING).isAfter(world.now())))) {
                 full.add(disk);
             }
         });

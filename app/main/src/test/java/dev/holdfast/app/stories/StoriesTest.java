@@ -68,6 +68,14 @@ final class StoriesTest {
      */
     private static final long[] HARMLESS = {-1617, -3063, -635, -1880, -3291, -3651, 1948, -17_904};
 
+    /**
+     * Members return on disks that have missed writes, and catch up: after a scale-down and a
+     * scale-up, in databases whose members each collect all data, and after a day without a node.
+     */
+    private static final long[] CATCHING_UP = {
+        2_000_961, 2_002_326, 2_002_779, 2_001_896, 2_002_805
+    };
+
     @Test
     void noStoryDoesHarm() {
         // The seeds take the databases in turn, and in a whole run each gets at least one story.
@@ -77,7 +85,8 @@ final class StoriesTest {
                         Effort.of(0, databases),
                         Long.getLong("holdfast.stories", Effort.of(10, 4 * databases)));
 
-        LongStream pinned = Stream.of(RARE, LAST_DISKS, HARMLESS).flatMapToLong(LongStream::of);
+        LongStream pinned =
+                Stream.of(RARE, LAST_DISKS, HARMLESS, CATCHING_UP).flatMapToLong(LongStream::of);
 
         assertThat(Findings.of(LongStream.concat(Story.seeds(stories), pinned))).isEmpty();
     }
