@@ -12,6 +12,7 @@ import dev.holdfast.controller.status.Statuses;
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.dryrun.drain.BudgetHold;
 import dev.holdfast.dryrun.drain.DrainCheck;
 import dev.holdfast.dryrun.drain.DrainTable;
 import dev.holdfast.dryrun.overview.Overview;
@@ -24,6 +25,7 @@ import dev.holdfast.dryrun.plan.PlacementReview.Status;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.survive.GoalAnswer;
 import dev.holdfast.dryrun.waves.WaveOptions;
+import dev.holdfast.dryrun.waves.Waves;
 import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.eviction.DisruptionBudgets;
@@ -233,6 +235,56 @@ final class OneAnswerTest {
                 seen.add(check.verdict());
             }
         });
+    }
+
+    @Test
+    void aBudgetThatOnlyWaitsForAPodIsAWarningEverywhere() throws Unanswerable {
+        SmallCluster cluster =
+                new SmallCluster()
+                        .nodes("a1", "b1", "c1")
+                        .enforce("replication: {factor: 5}")
+                        .db("db-0@a1", "db-1@b1", "db-2@b1", "db-3@c1", "db-4@c1");
+        cluster.change("db-4", pod -> pod.ready = false);
+        DisruptionBudget spent =
+                new DisruptionBudget(
+                        "ns",
+                        "spent",
+                        LabelSelector.EVERYTHING,
+                        Optional.empty(),
+                        Optional.of(new DisruptionBudget.Limit(1, false)),
+                        false,
+                        Optional.empty(),
+                        false);
+        Questions held =
+                new Questions(
+                        new Situation(
+                                        cluster.view(),
+                                        List.of(),
+                                        PresetResources.NONE,
+                                        NOW,
+                                        true,
+                                        List.of())
+                                .with(DisruptionBudgets.of(List.of(spent))));
+
+        DrainCheck check = held.drain("a1");
+        Waves waves = held.waves(new WaveOptions(List.of("a1"), WaveOptions.UNLIMITED, false));
+
+        assertThat(check.budgets())
+                .extracting(BudgetHold::kind)
+                .containsExactly(BudgetHold.Kind.SPENT);
+        assertThat(
+                        List.of(
+                                check.verdict(),
+                                waves.verdict(),
+                                plan(held, List.of("a1"), List.of())
+                                        .evictions()
+                                        .orElseThrow()
+                                        .result()))
+                .containsOnly(Result.HOLD);
+        assertThat(waves.waves().getFirst().alerts())
+                .singleElement()
+                .asString()
+                .contains("PodDisruptionBudget ns/spent allows no eviction of ns/db-0 now");
     }
 
     @Test
