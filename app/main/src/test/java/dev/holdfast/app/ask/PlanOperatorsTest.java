@@ -299,6 +299,23 @@ final class PlanOperatorsTest {
     }
 
     @Test
+    void anUpdateThatRestartsSeveralNodesAtOnceIsUnknown() {
+        String stored =
+                search("{name: all, count: 3}")
+                        .replace("{name: es}", "{name: es, namespace: db}")
+                        .replace(
+                                "spec: {",
+                                "spec: {version: 9.0.0, updateStrategy: {changeBudget: {maxUnavailable: 2}}, ");
+        cluster.statefulSet("es-es-all", SEARCH_NODE, "", "a1", "b1", "c1");
+        cluster.add(stored);
+
+        assertThat(plan(stored)).startsWith("0 Yes:");
+        assertThat(plan(stored.replace("9.0.0", "9.0.1")))
+                .startsWith(
+                        "2 Unknown: an update is checked only for a changeBudget with maxUnavailable: 1");
+    }
+
+    @Test
     void aNodeSetThatIsLeftOutIsRemoved() {
         cluster.statefulSet("es-es-new", SEARCH_NODE, "", "a1", "b1", "c1");
         cluster.statefulSet("es-es-old", SEARCH_NODE, "", "a1", "b1");

@@ -2,7 +2,6 @@ package dev.holdfast.cluster.operator;
 
 import dev.holdfast.cluster.document.Field;
 import dev.holdfast.cluster.document.MalformedObjectException;
-import dev.holdfast.cluster.document.Quantity;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
@@ -13,14 +12,11 @@ import dev.holdfast.cluster.update.Replacement;
 import dev.holdfast.cluster.update.StoredComparison;
 import dev.holdfast.replica.DataPins;
 import dev.holdfast.view.Change;
-import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.manifest.Rollout;
-import dev.holdfast.view.storage.AccessModes;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -52,6 +48,7 @@ final class OperatorPlan {
     private final ClusterView view;
     private final ObjectChange change;
     private final OperatorUpdate update;
+    private final OperatorClaims claims;
     private final Set<String> owners = new LinkedHashSet<>();
     private final List<Change> changes = new ArrayList<>();
     private final List<PodState> leaving = new ArrayList<>();
@@ -64,6 +61,7 @@ final class OperatorPlan {
         this.view = comparison.view();
         this.change = change;
         this.update = new OperatorUpdate(database, comparison);
+        this.claims = new OperatorClaims(view, database.namespace(), changes, unknown);
     }
 
     /** What the resources change in the stored ones. */
@@ -211,7 +209,8 @@ final class OperatorPlan {
             update.resizes();
         }
         boolean otherClaims =
-                change.storage() || (statefulSet != null && hasOtherClaims(statefulSet, template));
+                change.storage()
+                        || (statefulSet != null && OperatorClaims.differ(statefulSet, template));
         if (otherClaims && !running.isEmpty() && !wanted.isEmpty()) {
             update.changesClaims();
         }
@@ -233,33 +232,12 @@ final class OperatorPlan {
                     });
             @Nullable PodState now = running.get(number);
             if (now == null) {
-                template.claims().forEach(claim -> addClaim(claim, made.name()));
+                template.claims().forEach(claim -> claims.add(claim, made.name()));
                 changes.add(new Change.PodPut(made));
             } else {
                 keepOrReplace(now, made, template, otherClaims);
             }
         }
-    }
-
-    /**
-     * Whether a StatefulSet's claim templates differ from the wanted ones, as far as they were
-     * read.
-     */
-    private static boolean hasOtherClaims(StatefulSetState stored, PodTemplate template) {
-        return stored.claims().stream()
-                .filter(claim -> !claim.deleted() && claim.request().size() > 0)
-                .anyMatch(claim ->
-                        template.claims().stream()
-                                .noneMatch(wanted ->
-                                        wanted.name()
-                                                        .apply(StatefulSetState.POD)
-                                                        .equals(claim.name())
-                                                && (!wanted.size().isPresent()
-                                                        || Quantity.amount(wanted.size())
-                                                                == claim.request().size())
-                                                && wanted.storageClass()
-                                                        .nonEmptyText()
-                                                        .equals(claim.storageClass())));
     }
 
     /** Records what becomes of a running member. It gets the new labels in any case. */
@@ -271,7 +249,7 @@ final class OperatorPlan {
                         || (change.storage() && !has.equals(claimsOf(made)));
         if (otherMounts) {
             update.changesClaims();
-            template.claims().forEach(claim -> addClaim(claim, made.name()));
+            template.claims().forEach(claim -> claims.add(claim, made.name()));
             has.stream()
                     .filter(claim -> !claimsOf(made).contains(claim))
                     .forEach(claim ->
@@ -280,7 +258,7 @@ final class OperatorPlan {
                                             .formatted(now.key(), claim)));
         }
         if (change.storage() && !update.stopsAll()) {
-            template.claims().forEach(claim -> checkSize(claim, made.name()));
+            template.claims().forEach(claim -> claims.checkSize(claim, made.name()));
         }
         Map<String, String> labels = new HashMap<>(now.labels());
         labels.putAll(made.labels());
@@ -314,31 +292,6 @@ final class OperatorPlan {
     }
 
     /**
-     * An operator passes a new size on to its members' claims, and the API server may refuse it.
-     */
-    private void checkSize(PodTemplate.Claim claim, String pod) {
-        @Nullable ClaimState stored = view.claim(database.namespace(), claim.name().apply(pod));
-        long size = Quantity.amount(claim.size());
-        if (stored == null || size == 0 || stored.request().size() == 0) {
-            return;
-        }
-        if (size < stored.request().size()) {
-            unknown(
-                    "PVC %s cannot shrink, so the operator may refuse the change or stop at it"
-                            .formatted(stored.key()));
-        } else if (size > stored.request().size()
-                && !view.listed().has(ListedFact.ClassTermsUnread.class)) {
-            stored.storageClass()
-                    .map(view::storageClass)
-                    .filter(its -> !its.terms().expands())
-                    .ifPresent(its ->
-                            unknown(
-                                    "PVC %s cannot grow, because StorageClass %s lacks allowVolumeExpansion"
-                                            .formatted(stored.key(), its.name())));
-        }
-    }
-
-    /**
      * Returns a pod as it is after its recreation: unscheduled, with the new constraints and needs,
      * and with its old claims.
      */
@@ -352,36 +305,6 @@ final class OperatorPlan {
             pod.terminating = false;
             pod.created = 0;
         });
-    }
-
-    /** Adds a pod's claim to the changes, unless the cluster has that claim. */
-    private void addClaim(PodTemplate.Claim claim, String pod) {
-        String name = claim.name().apply(pod);
-        if (view.claim(database.namespace(), name) != null) {
-            return;
-        }
-        if (claim.chooses()) {
-            unknown(
-                    "nothing tells which of the existing volumes PVC "
-                            + name
-                            + " gets: its template has a volumeName, a selector or an empty storageClassName");
-        }
-        changes.add(
-                new Change.ClaimPut(
-                        new ClaimState(
-                                database.namespace(),
-                                name,
-                                "",
-                                Map.of(),
-                                Optional.empty(),
-                                Optional.empty(),
-                                claim.storageClass().nonEmptyText(),
-                                false,
-                                0,
-                                AccessModes.UNKNOWN,
-                                false,
-                                new ClaimState.Request(
-                                        Quantity.amount(claim.size()), false, false))));
     }
 
     /** Returns a pod's volumes. A claim replaces the template's volume of the same name. */

@@ -1,8 +1,5 @@
 package dev.holdfast.dryrun.plan;
 
-import dev.holdfast.dryrun.drain.BudgetHold;
-import dev.holdfast.dryrun.drain.DrainAssessor;
-import dev.holdfast.dryrun.drain.LostCopy;
 import dev.holdfast.dryrun.plan.PlacementReview.Conclusion;
 import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
 import dev.holdfast.dryrun.plan.PlacementReview.Member;
@@ -10,24 +7,15 @@ import dev.holdfast.dryrun.plan.PlacementReview.Move;
 import dev.holdfast.dryrun.plan.PlacementReview.Spec;
 import dev.holdfast.dryrun.plan.PlacementReview.Verdict;
 import dev.holdfast.dryrun.situation.Situation;
-import dev.holdfast.eviction.EvictionAnswer;
-import dev.holdfast.eviction.EvictionResult;
-import dev.holdfast.eviction.storage.StorageDrain;
 import dev.holdfast.fit.ClassFault;
-import dev.holdfast.fit.Successor;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.reason.Kubectl;
-import dev.holdfast.reason.PolicyRemedy;
-import dev.holdfast.reason.ToDo;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ListedFact;
-import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.manifest.PlannedWorkload;
 import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
@@ -38,7 +26,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -77,6 +64,7 @@ final class PlacementAnswer {
     private final PlanObjections objections = new PlanObjections();
     private final JudgedPolicies judged;
     private final Map<String, Member> members = new LinkedHashMap<>();
+    private final PlannedMembers planned;
 
     /**
      * @param before the databases without the plan
@@ -103,6 +91,7 @@ final class PlacementAnswer {
         this.judged = new JudgedPolicies(objections, !applied.objects().isEmpty());
         this.workloads = new PlannedWorkloads(this.situation, applied, objections, stepLimit);
         this.before = before;
+        this.planned = new PlannedMembers(this.situation, applied, judged, objections, members);
     }
 
     /** Runs all steps, and returns the answer or the faults of the request. */
@@ -156,7 +145,8 @@ final class PlacementAnswer {
                 new Planning(
                         situation, stepLimit, copies, faults(databases.view(), newPods, copies));
         PlannedState state =
-                new PlannedState(place(plan, databases, scope, policies), copies, scope, stepLimit);
+                new PlannedState(
+                        planned.place(plan, databases, scope, policies), copies, scope, stepLimit);
         resizing.warnOfStrandedPods(state.placed());
         placeOthers(plan, databases, state);
         new UpdateReplay(situation, before, applied.updates().pods(), state, members, objections)
@@ -166,7 +156,7 @@ final class PlacementAnswer {
                         policies,
                         new StoredGuards(situation.view(), changed));
         doubtGuessedContainers();
-        replace(plan, databases, state.atBest(), scope, policies);
+        planned.replace(plan, databases, state.atBest(), scope, policies);
         PlacementStatus status =
                 new PlacementStatus(
                         situation, spec, before, objections, members, !applied.objects().isEmpty());
@@ -265,7 +255,9 @@ final class PlacementAnswer {
                         view.namespacesWithPendingPods().stream()
                                 .flatMap(namespace -> view.pendingPods(namespace).stream())
                                 .filter(pod ->
-                                        !scope.takesNodes() && scope.has(pod) && isWaiting(pod))
+                                        !scope.takesNodes()
+                                                && scope.has(pod)
+                                                && planned.isWaiting(pod))
                                 .sorted(IN_TURN))
                 .toList();
     }
@@ -329,247 +321,5 @@ final class PlacementAnswer {
                 Map.of(),
                 Optional.empty(),
                 List.of());
-    }
-
-    /**
-     * Places the members of the judged databases one after the other, and returns the view with
-     * them on their nodes.
-     */
-    private ClusterView place(
-            Planning plan, Databases databases, PlanScope scope, Set<String> policies) {
-        ClusterView view = databases.view();
-        List<PodState> evicted = WhatIf.leaving(view, scope.drained());
-        List<PodState> toPlace = new ArrayList<>();
-        view.forEachPod(pod -> {
-            // Who is down already does not help in a failure.
-            boolean stays = scope.takesNodes() && isWaiting(pod);
-            if (scope.has(pod) && isPlaced(view, scope, policies, pod) && !stays) {
-                toPlace.add(pod);
-            }
-        });
-        List<PodState> others = new ArrayList<>();
-        for (PodState pod : evicted) {
-            if (isMember(view, policies, pod)) {
-                if (!scope.has(pod)) {
-                    toPlace.add(pod);
-                }
-            } else if (!isPlaced(view, scope, policies, pod)) {
-                others.add(pod);
-            }
-        }
-        if (!scope.drained().isEmpty()) {
-            evict(databases, scope, policies);
-        }
-        toPlace.sort(IN_TURN);
-        ClusterView open = WhatIf.drained(view, scope.drained());
-        PlannedPlacement placing =
-                new PlannedPlacement(plan, open, scope.drained(), false, objections);
-        placing.settle(others);
-        for (PodState pod : toPlace) {
-            // A manifest without workloads is asked about all databases, also those that wait
-            // already.
-            objections.asBefore(
-                    scope.isEverything() && !applied.objects().isEmpty() && isWaiting(pod),
-                    () -> place(placing, scope, pod));
-        }
-        tryAnyNode(
-                databases,
-                placing,
-                new PlannedState(placing.view(), plan.copies(), scope, stepLimit));
-        return placing.view();
-    }
-
-    private void place(PlannedPlacement placing, PlanScope scope, PodState pod) {
-        Member member = placing.member(pod.namespace(), pod.name());
-        if (member.change() != Move.KEEP || !scope.isEverything()) {
-            members.put(member.name(), member);
-        }
-        if (member.change() == Move.NEW && isWaiting(pod)) {
-            objections.podMayNotStart(
-                    "kube-scheduler has not placed " + pod.key() + " yet",
-                    ToDo.of(
-                            "read in its events why it waits",
-                            Kubectl.of(pod.namespace(), "describe", "pod", pod.name())));
-        }
-    }
-
-    /** Checks the evictions of a drain as {@code drain-check} does. */
-    private void evict(Databases databases, PlanScope scope, Set<String> policies) {
-        ClusterView view = databases.view();
-        List<String> nodes = scope.drained().stream().map(NodeState::name).toList();
-        List<PodState> podsOnNodes = WhatIf.running(view, scope.drained());
-        List<PodState> going = new ArrayList<>();
-        boolean doubted = false;
-        for (PodState pod : podsOnNodes) {
-            if (isMember(view, policies, pod)) {
-                going.add(pod);
-            } else {
-                judged.doubt(databases, scope, pod);
-                doubted |= JudgedPolicies.isUnjudged(databases, pod);
-            }
-        }
-        DrainAssessor.Assessment found =
-                new DrainAssessor(
-                                situation,
-                                databases,
-                                false,
-                                left ->
-                                        scope.isEverything()
-                                                ? StorageDrain.ofEverything(left)
-                                                : new StorageDrain(
-                                                        left,
-                                                        policy ->
-                                                                policies.contains(
-                                                                        policy.policy().key())))
-                        .of(nodes, going, scope::has);
-        List<BudgetHold> budgets = found.budgets();
-        EvictionAnswer answer = found.verdict().answer();
-        objections.downtimes(answer.outages());
-        Stream.of(
-                        answer.losses(),
-                        scope.isEverything()
-                                ? LostCopy.warnings(found.lostCopies())
-                                : List.<String>of(),
-                        budgets.stream()
-                                .filter(hold -> !hold.isLifted() && !hold.isEndless())
-                                .map(BudgetHold::text)
-                                .toList())
-                .flatMap(List::stream)
-                .forEach(text -> objections.note("In the drain, " + text + "."));
-        switch (found.verdict().kind()) {
-            case DATA_AT_RISK -> objections.refuse("the drain", answer);
-            case NODES_UNREAD, CLUSTER_UNREAD, POD_STAYS_PENDING ->
-                    answer.reasons()
-                            .forEach(reason ->
-                                    objections.add(
-                                            answer.result() == EvictionResult.REFUSED,
-                                            reason.message(),
-                                            reason.remedies().stream().findFirst().map(ToDo::of)));
-            case ALLOWED -> {}
-        }
-        List<BudgetHold> endless = budgets.stream().filter(BudgetHold::isEndless).toList();
-        endless.forEach(hold ->
-                objections.add(
-                        true,
-                        "the drain would not end: " + hold.text(),
-                        Optional.of(ToDo.of(hold.remedy()))));
-        if (answer.result() == EvictionResult.REFUSED || !endless.isEmpty()) {
-            objections.evictions(Verdict.NO);
-        } else if (scope.isEverything()) {
-            // With a subject, the other databases of the nodes were not asked.
-            boolean known = !doubted && situation.everyPod() && situation.unreadLists().isEmpty();
-            objections.evictions(answer.allowed() && known ? Verdict.YES : Verdict.UNKNOWN);
-        }
-    }
-
-    /**
-     * Checks that the goals of policies that only warn hold on whichever nodes kube-scheduler
-     * chooses.
-     */
-    private void tryAnyNode(Databases databases, PlannedPlacement placing, PlannedState state) {
-        Map<String, List<PodState>> free = new TreeMap<>();
-        ClusterView open = placing.view();
-        for (PlannedPlacement.Free one : placing.free()) {
-            open = open.apply(new Change.PodPut(Successor.of(open, one.pod())));
-
-            for (PolicyMembers policy : placing.view().policiesOf(one.pod())) {
-                free.computeIfAbsent(policy.policy().key(), _ -> new ArrayList<>()).add(one.pod());
-            }
-        }
-        ClusterView anywhere = open;
-        free.entrySet()
-                .removeIf(each -> {
-                    AnyNode search = new AnyNode(each.getKey(), state);
-                    boolean safe = search.isSafe(anywhere, each.getValue());
-                    if (!safe && search.gaveUp()) {
-                        objections.note(
-                                "Holdfast has not checked each choice of nodes for %s, because there are too many."
-                                        .formatted(ManifestOwner.title(anywhere, each.getKey())));
-                    }
-                    return safe;
-                });
-        if (free.isEmpty()) {
-            return;
-        }
-        for (PlannedPlacement.Free one : placing.free()) {
-            if (!one.allowed()) {
-                objections.doubt("the policy allows no node that " + one.pod().key() + " can use");
-            }
-        }
-        boolean assumed = databases.known().keySet().containsAll(free.keySet());
-        ClusterView placed = placing.view();
-        objections.warnsOnly(
-                free.keySet().stream()
-                        .filter(_ -> assumed && applied.makePods())
-                        .flatMap(key -> placed.policy(key).stream())
-                        .flatMap(policy ->
-                                SpreadingField.of(
-                                        placed, ManifestAccounts.members(placed, policy.policy()))
-                                        .stream())
-                        .distinct()
-                        .reduce((one, other) -> one + "; and " + other),
-                assumed
-                        ? "apply a policy with enforcement: Enforce; holdfast init prints one once the database has pods"
-                        : PolicyRemedy.toEnforce(
-                                free.keySet().stream()
-                                        .flatMap(key -> databases.view().policy(key).stream())
-                                        .map(PolicyMembers::policy),
-                                "set enforcement: Enforce in the policy"));
-    }
-
-    /** Whether the pod is there already and waits for a node. */
-    private boolean isWaiting(PodState pod) {
-        @Nullable PodState now = situation.view().pod(pod.namespace(), pod.name());
-        return now != null && now.isPending();
-    }
-
-    /**
-     * Returns whether the answer lists a pod. The pods of a named database are listed even if
-     * nothing judges their data.
-     */
-    private static boolean isPlaced(
-            ClusterView view, PlanScope scope, Set<String> policies, PodState pod) {
-        return isMember(view, policies, pod)
-                || (!scope.isEverything() && scope.has(pod) && !pod.finished());
-    }
-
-    static boolean isMember(ClusterView view, Set<String> policies, PodState pod) {
-        return !pod.finished()
-                && view.policiesOf(pod).stream()
-                        .anyMatch(policy -> policies.contains(policy.policy().key()));
-    }
-
-    /**
-     * Finds the nodes where the members of lost nodes could restart. Only goals that count on a
-     * failover depend on that.
-     */
-    private void replace(
-            Planning plan,
-            Databases databases,
-            ClusterView view,
-            PlanScope scope,
-            Set<String> policies) {
-        ClusterView open = view;
-        List<PodState> toPlace = new ArrayList<>();
-        List<PodState> others = new ArrayList<>();
-        for (PodState pod : WhatIf.leaving(view, scope.lost())) {
-            if (situation.view().pod(pod.namespace(), pod.name()) == null) {
-                continue; // Its volumes would be new, and lost with the nodes.
-            }
-            open = open.apply(new Change.PodPut(Successor.of(view, pod)));
-            if (isPlaced(view, scope, policies, pod)) {
-                toPlace.add(pod);
-            } else {
-                others.add(pod);
-                judged.doubt(databases, scope, pod);
-            }
-        }
-        toPlace.sort(IN_TURN);
-        PlannedPlacement placing =
-                new PlannedPlacement(plan, open, scope.lost(), true, new PlanObjections());
-        placing.settle(others);
-        for (PodState pod : toPlace) {
-            members.put(pod.key(), placing.member(pod.namespace(), pod.name()));
-        }
     }
 }

@@ -18,16 +18,13 @@ import dev.holdfast.presets.discovery.OperatorDelay;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.status.DatabaseHealth;
 import dev.holdfast.status.RemainingService;
-import dev.holdfast.status.StartTrouble;
 import dev.holdfast.status.Wording;
-import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseNeed;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Unread;
 import dev.holdfast.whatif.WhatIf;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -62,8 +59,6 @@ record PlacementStatus(
         PlanObjections objections,
         Map<String, Member> members,
         boolean hasManifest) {
-    /** A pod that has been starting for longer counts as down. */
-    private static final Duration LONGEST_START = Duration.ofMinutes(5);
 
     /**
      * Judges the planned state, and returns the answer.
@@ -97,7 +92,8 @@ record PlacementStatus(
         compared.removeAll(unrecognized);
         List<GoalChange> goals =
                 GoalChanges.compare(before, databases, state, compared, scope).stream()
-                        .map(goal -> unlessStarting(unlessUndecided(goal, after), after, scope))
+                        .map(goal ->
+                                new UndecidedGoals(situation, objections).of(goal, after, scope))
                         .toList();
         int leftOut =
                 scope.takesNodes() && !scope.isEverything()
@@ -221,69 +217,6 @@ record PlacementStatus(
                                                                                         .uncertain()
                                                                                         .isPresent()))))
                 .ifPresent(objections::helpIfUnknown);
-    }
-
-    /** A goal that fails only because members are still starting is unknown. */
-    private GoalChange unlessStarting(GoalChange goal, ClusterView after, PlanScope scope) {
-        if (!fails(goal) || scope.takesNodes()) {
-            return goal;
-        }
-        List<PodState> starting =
-                after.policy(goal.policy()).stream()
-                        .flatMap(
-                                policy -> ManifestAccounts.members(after, policy.policy()).stream())
-                        .filter(pod ->
-                                pod.starting()
-                                        && pod.created()
-                                                > situation
-                                                        .now()
-                                                        .minus(LONGEST_START)
-                                                        .getEpochSecond()
-                                        && !WhatIf.isOnDownNode(after, pod)
-                                        && StartTrouble.of(after, pod, situation.now())
-                                                .flatMap(StartTrouble::obstacle)
-                                                .isEmpty())
-                        .toList();
-        if (starting.isEmpty()
-                || !GoalChanges.hold(
-                        after.applyEach(
-                                starting,
-                                pod -> new Change.PodPut(pod.runningOn(pod.node().orElseThrow()))),
-                        goal.policy(),
-                        scope)) {
-            return goal;
-        }
-        String names = Wording.names(starting.stream().map(PodState::name).distinct().toList());
-        objections.helpIfUnknown(ToDo.of("wait for the start of " + names + ", and check again"));
-        return unknown(goal, "that needs " + names + ", whose start has not ended");
-    }
-
-    private static GoalChange unknown(GoalChange goal, String because) {
-        return new GoalChange(
-                goal.policy(),
-                goal.role(),
-                goal.goal(),
-                goal.failure(),
-                goal.before(),
-                Optional.of(new PlacementReview.GoalState(UNKNOWN, false, because)));
-    }
-
-    /** A new database that fails because no member has a node is unknown while they may get one. */
-    private GoalChange unlessUndecided(GoalChange goal, ClusterView after) {
-        boolean undecided =
-                fails(goal)
-                        && goal.before().isEmpty()
-                        && after.policy(goal.policy())
-                                .map(policy -> ManifestAccounts.members(after, policy.policy()))
-                                .filter(pods ->
-                                        !pods.isEmpty()
-                                                && pods.stream()
-                                                        .noneMatch(pod -> pod.node().isPresent())
-                                                && pods.stream()
-                                                        .anyMatch(pod ->
-                                                                objections.mayStart(pod.key())))
-                                .isPresent();
-        return undecided ? unknown(goal, "its members may have no node") : goal;
     }
 
     /**
@@ -535,7 +468,7 @@ record PlacementStatus(
                 .forEach(pod -> {
                     @Nullable Member member = members.get(pod.key());
                     if ((pod.isPending() || (member != null && member.change() == Move.NONE))
-                            && PlacementAnswer.isMember(view, Set.of(policy), pod)) {
+                            && PlannedMembers.isMember(view, Set.of(policy), pod)) {
                         stuck.add(pod.key());
                     }
                 });
@@ -554,7 +487,7 @@ record PlacementStatus(
                                 each.afterFailover() && Wording.goal(each).equals(goal.goal()));
     }
 
-    private static boolean fails(GoalChange goal) {
+    static boolean fails(GoalChange goal) {
         return goal.after().filter(outcome -> outcome.result() == FAIL).isPresent();
     }
 

@@ -142,7 +142,7 @@ record PlanScope(
         return Stream.concat(
                         named.pods(subject.namespace()).stream(),
                         named.statefulSets(subject.namespace()).stream().map(set -> set.pod(0)))
-                .filter(pod -> PlacementAnswer.isMember(named, Set.of(subject.toString()), pod))
+                .filter(pod -> PlannedMembers.isMember(named, Set.of(subject.toString()), pod))
                 .toList();
     }
 

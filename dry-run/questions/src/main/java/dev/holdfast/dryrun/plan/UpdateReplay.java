@@ -321,7 +321,7 @@ final class UpdateReplay {
                         .filter(step ->
                                 step.next().stream()
                                         .anyMatch(pod ->
-                                                PlacementAnswer.isMember(
+                                                PlannedMembers.isMember(
                                                         plan.placed(), Set.of(policy), pod)))
                         .toList();
         if (own.isEmpty() || !holds(policy, plan.placed())) {

@@ -41,6 +41,16 @@ final class PlanThenApplyOperatorKT {
         assertThat(outcome.summary()).startsWith("No:").contains("StorageClass missing");
     }
 
+    @Test
+    void anUpdateThatWaitsForAMemberGetsNoYes() {
+        UpdateTrial.Outcome outcome =
+                new UpdateTrial(cluster, RunningWorkload.postgres("db-2"))
+                        .replacing("value: info", "value: debug");
+
+        assertThat(outcome.fault()).contains("the update does not end");
+        assertThat(outcome.verdict()).as(outcome.summary()).isNotEqualTo("yes");
+    }
+
     @Tag("full")
     @Test
     @Timeout(value = 60, unit = TimeUnit.MINUTES)
