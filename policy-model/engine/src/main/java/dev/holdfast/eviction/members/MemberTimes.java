@@ -29,6 +29,14 @@ record MemberTimes(long start, long firstData, long volumeCreated, boolean wiped
     static final long STILL_UP = Long.MAX_VALUE;
 
     /**
+     * Returns since when the disk is taken to have its data. A pod that has never served on its
+     * hostPath shows nothing about that.
+     */
+    long dataSince() {
+        return volumeCreated == 0 && wentDown <= start ? firstData : start;
+    }
+
+    /**
      * Returns the times of a member's claims. Without a claim, those of the data in its pod or on
      * its node.
      *

@@ -48,7 +48,7 @@ record YoungDisks(GroupState state, LostDisk disk, boolean failureIsDated) {
         if (!Durability.of(view, pod).resyncs()
                 && lost.stream()
                         .anyMatch(old ->
-                                isLater(its.start(), old.start())
+                                isLater(its.start(), old.dataSince())
                                         || isLater(its.volumeCreated(), old.volumeCreated()))) {
             return Optional.of(Doubt.NEVER_FILLED);
         }
