@@ -18,6 +18,8 @@ import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +42,12 @@ final class InstanceManagers implements AutoCloseable {
 
     private final Cluster cluster;
     private final ServerSocket server;
+
+    /**
+     * The uids of the pods that fencing has made unready. Those that a test makes unready stay so.
+     */
+    private final Set<String> fenced = ConcurrentHashMap.newKeySet();
+
     private final SharedIndexInformer<Pod> pods;
     private final SharedIndexInformer<GenericKubernetesResource> databases;
     private final ScheduledExecutorService steps = Executors.newSingleThreadScheduledExecutor();
@@ -130,8 +138,17 @@ final class InstanceManagers implements AutoCloseable {
                                 "{\"status\": {\"currentPrimary\": \"%s\"}}"
                                         .formatted(instance.name()));
             }
-            if (instance.isFenced() == instance.serves() && !instance.pod().isMarkedForDeletion()) {
+            String uid = instance.pod().getMetadata().getUid();
+            if (instance.isFenced()) {
+                fenced.add(uid);
+            }
+            if (fenced.contains(uid)
+                    && instance.isFenced() == instance.serves()
+                    && !instance.pod().isMarkedForDeletion()) {
                 cluster.setPodReady(instance.namespace(), instance.name(), !instance.isFenced());
+            }
+            if (!instance.isFenced() && instance.serves()) {
+                fenced.remove(uid);
             }
         } catch (KubernetesClientException | ControlPlaneException e) {
             LOG.debug("{} has changed meanwhile", instance.name(), e);
