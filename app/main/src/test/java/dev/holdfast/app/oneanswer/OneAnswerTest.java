@@ -238,7 +238,7 @@ final class OneAnswerTest {
     }
 
     @Test
-    void aBudgetThatOnlyWaitsForAPodIsAWarningEverywhere() throws Unanswerable {
+    void aBudgetThatOnlyWaitsForAPodIsADelayEverywhere() throws Unanswerable {
         SmallCluster cluster =
                 new SmallCluster()
                         .nodes("a1", "b1", "c1")
@@ -272,22 +272,12 @@ final class OneAnswerTest {
         assertThat(check.budgets())
                 .extracting(BudgetHold::kind)
                 .containsExactly(BudgetHold.Kind.SPENT);
-        assertThat(
-                        List.of(
-                                check.verdict(),
-                                waves.verdict(),
-                                plan(held, List.of("a1"), List.of())
-                                        .evictions()
-                                        .orElseThrow()
-                                        .result()))
-                .containsOnly(Result.HOLD);
-        assertThat(waves.waves().getFirst().alerts())
-                .singleElement()
-                .asString()
-                .contains("PodDisruptionBudget ns/spent allows no eviction of ns/db-0 now");
-    }
+        assertThat(List.of(check.verdict(), plan(held, List.of("a1"), List.of()).evictions().orElseThrow().result())).containsOnly(Result.HOLD);
+// A wave is for now, so the node has none yet.
+assertThat(waves.blocked()).singleElement().matches(node -> node.blocker().passes(), "may go later");
+}
 
-    @Test
+@Test
     void theDrainOfANodeWithoutPodsOrCopiesIsAYesWhateverFailsElsewhere() {
         forAllClusters((cluster, seen) -> {
             Questions questions =

@@ -1,6 +1,5 @@
 package dev.holdfast.dryrun.waves;
 
-import dev.holdfast.dryrun.drain.BudgetHold;
 import dev.holdfast.dryrun.drain.DrainSteps;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.presets.discovery.Databases;
@@ -10,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /**
  * The order in which {@code holdfast drain} takes nodes. It has the waves of {@code holdfast
@@ -21,9 +19,6 @@ import java.util.function.Predicate;
  * @param passing the names of the blocked nodes that may become free by waiting
  */
 public record DrainPlan(Waves waves, Map<String, DrainSteps> steps, List<String> passing) {
-    /** A drain waits for a budget before the cordon, so that the node takes pods meanwhile. */
-    private static final Predicate<BudgetHold> HOLDS_NOW = hold -> !hold.ends();
-
     /**
      * Computes the plan.
      *
@@ -32,7 +27,7 @@ public record DrainPlan(Waves waves, Map<String, DrainSteps> steps, List<String>
     public static DrainPlan of(
             Situation situation, Databases databases, WaveOptions options, boolean whole) {
         List<String> unknown = Unread.causes(situation.unreadOfAllNodes());
-        WavePlanner planner = new WavePlanner(situation, databases, options, HOLDS_NOW);
+        WavePlanner planner = new WavePlanner(situation, databases, options);
         Waves now = planner.waves(unknown);
         List<Waves> parts = new ArrayList<>(List.of(now));
         List<Waves.Wave> all = new ArrayList<>(now.found());
@@ -55,12 +50,11 @@ public record DrainPlan(Waves waves, Map<String, DrainSteps> steps, List<String>
                                     .orElse(last);
                 } else {
                     Waves after =
-                            new WavePlanner(
-                                            situation.with(its.changes()),
-                                            databases.with(its.changes()),
-                                            options.only(each.node()),
-                                            HOLDS_NOW)
-                                    .waves(unknown);
+                            Waves.of(
+                                    situation.with(its.changes()),
+                                    databases.with(its.changes()),
+                                    options.only(each.node()),
+                                    unknown);
                     if (after.blocked().isEmpty()) {
                         if (!all.isEmpty()) {
                             all.add(all.removeLast().before(last));

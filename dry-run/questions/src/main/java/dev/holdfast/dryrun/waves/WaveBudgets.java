@@ -222,9 +222,9 @@ final class WaveBudgets {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the budgets that keep a node out of every wave, if there are any. */
-    Optional<WaveBlocker> blocker(List<PodState> evicted, Predicate<BudgetHold> blocks) {
-        return Optional.of(holds(evicted).stream().filter(blocks).toList())
+    /** Returns the budgets that would block the drain of a node for ever, if there are any. */
+    Optional<WaveBlocker> endless(List<PodState> evicted) {
+        return Optional.of(holds(evicted).stream().filter(hold -> !hold.ends()).toList())
                 .filter(some -> !some.isEmpty())
                 .map(WaveBlocker.Held::new);
     }

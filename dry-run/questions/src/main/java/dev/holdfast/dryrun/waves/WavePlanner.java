@@ -2,7 +2,6 @@ package dev.holdfast.dryrun.waves;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.dryrun.drain.BudgetHold;
 import dev.holdfast.dryrun.drain.DrainAssessor;
 import dev.holdfast.dryrun.drain.DrainCheck;
 import dev.holdfast.dryrun.drain.DrainSteps;
@@ -31,7 +30,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,7 +43,6 @@ final class WavePlanner {
     private final Situation situation;
     private final Databases databases;
     private final WaveOptions options;
-    private final Predicate<BudgetHold> blocks;
     private final ClusterView view;
     private final WaveCandidates candidates;
     private final WaveBudgets budgets;
@@ -59,15 +56,7 @@ final class WavePlanner {
     /** By node name, what keeps the node from being drained even alone. */
     private final Map<String, Optional<WaveBlocker>> blockersAlone = new TreeMap<>();
 
-    /**
-     * @param blocks tests whether a budget keeps a node out of every wave
-     */
-    WavePlanner(
-            Situation situation,
-            Databases databases,
-            WaveOptions options,
-            Predicate<BudgetHold> blocks) {
-        this.blocks = blocks;
+    WavePlanner(Situation situation, Databases databases, WaveOptions options) {
         this.situation = situation;
         this.databases = databases;
         this.options = options;
@@ -115,10 +104,7 @@ final class WavePlanner {
         keepCopies(nodes);
         List<WaveDraft> drafts =
                 new ArrayList<>(new WaveSearch(rules, this::isBlocked).fewest(nodes));
-        drafts.sort(
-                Comparator.comparing(this::usesUpTargets)
-                        .thenComparing(draft -> !waitingBudgets(draft).isEmpty())
-                        .thenComparingInt(WaveDraft::leaders));
+        drafts.sort(Comparator.comparing(this::usesUpTargets).thenComparingInt(WaveDraft::leaders));
         List<Wave> waves = new ArrayList<>(explained(drafts));
         RefilledMembers.stops(view, waves)
                 .forEach(stop ->
@@ -160,14 +146,6 @@ final class WavePlanner {
                 .anyMatch(hosts ->
                         draft.nodes().stream()
                                 .anyMatch(node -> hosts.closed().containsKey(node.name())));
-    }
-
-    /** Returns the budgets that allow a wave's evictions only once other pods are Ready. */
-    private List<BudgetHold> waitingBudgets(WaveDraft draft) {
-        return draft.nodes().stream()
-                .flatMap(node -> budgets.holds(node.evicted()).stream())
-                .filter(hold -> !hold.ends())
-                .toList();
     }
 
     DrainSteps steps(String node) {
@@ -213,7 +191,7 @@ final class WavePlanner {
             case NODES_UNREAD, POD_STAYS_PENDING ->
                     Optional.of(new WaveBlocker.Data(answer, false));
             // The answer says once that all its waves are unknown.
-            case CLUSTER_UNREAD, ALLOWED -> budgets.blocker(node.evicted(), blocks);
+            case CLUSTER_UNREAD, ALLOWED -> budgets.endless(node.evicted());
         };
     }
 
@@ -266,10 +244,7 @@ final class WavePlanner {
         draft.nodes()
                 .forEach(node ->
                         budgets.holds(node.evicted()).stream()
-                                .filter(hold ->
-                                        hold.ends()
-                                                && (hold.operator().isEmpty()
-                                                        || hold.isOnDeadNode()))
+                                .filter(hold -> hold.operator().isEmpty() || hold.isOnDeadNode())
                                 .map(hold ->
                                         hold.isOnDeadNode() ? hold.textWithRemedy() : hold.text())
                                 .forEach(warnings::add));
@@ -289,9 +264,6 @@ final class WavePlanner {
                         List.of(),
                         together.replacedCopies(),
                         border);
-        for (BudgetHold hold : waitingBudgets(draft)) {
-            wave = wave.alerting(hold.textWithRemedy());
-        }
         return stoppedVolumes.warning(names).map(wave::alerting).orElse(wave);
     }
 

@@ -1,6 +1,5 @@
 package dev.holdfast.dryrun.waves;
 
-import dev.holdfast.dryrun.drain.BudgetHold;
 import dev.holdfast.dryrun.drain.ReplacedCopies;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.text.Lines;
@@ -105,15 +104,14 @@ public record Waves(
     public record Slower(List<String> budgets, int wavesWithout, List<String> settings) {}
 
     /**
-     * Computes the waves. Equal questions about equal clusters get equal answers. A budget that
-     * only waits for pods is a warning, as in {@code drain-check}.
+     * Computes the waves. Equal questions about equal clusters get equal answers.
      *
      * @param databases the databases of the situation's view
      * @param unknown what could not be read
      */
     public static Waves of(
             Situation situation, Databases databases, WaveOptions options, List<String> unknown) {
-        return new WavePlanner(situation, databases, options, BudgetHold::isEndless).waves(unknown);
+        return new WavePlanner(situation, databases, options).waves(unknown);
     }
 
     /** The waves that may be taken: none while something could not be read. */
