@@ -84,10 +84,10 @@ page:
   # false: you reach them with kubectl port-forward.
   service: false
 
-# true: members that may not go now get the annotations that make Karpenter and cluster-autoscaler choose other nodes.
-markForAutoscalers: false
-# true: also under Warn and Preferred, the descheduler may not evict a pod that Holdfast would put back. Set it if you run the descheduler.
-refuseDescheduling: false
+# Members that may not go now get the annotations that make Karpenter and cluster-autoscaler choose other nodes.
+markForAutoscalers: true
+# The descheduler may not evict a pod that Holdfast would put back. false: only under Enforce and Required.
+refuseDescheduling: true
 
 # Pods that make a node autoscaler add a node in the zone that a member waits for. Whoever may write a policy can then make nodes come.
 placeholders:

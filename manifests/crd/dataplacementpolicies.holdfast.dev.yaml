@@ -32,6 +32,10 @@ spec:
       type: string
       jsonPath: .status.ready
       description: Ready and expected members.
+    - name: State
+      type: string
+      jsonPath: ".status.conditions[?(@.type==\"Available\")].reason"
+      description: "Whether the database serves now, or has stopped."
     - name: Mode
       type: string
       jsonPath: .spec.enforcement
@@ -874,7 +878,7 @@ spec:
                 description: "Labels the members according to their DataReport, so that Services can select the leader, the in-sync members or a shard. Default `false`."
                 type: boolean
               moveBack:
-                description: "Set `moveBack: {}` to let Holdfast evict members, one at a time, if a new node would improve a failing goal, for example after a zone outage. Needs `Enforce`. Off by default."
+                description: "Set `moveBack: {}` to let Holdfast evict members, one at a time, if a new node would improve a failing goal, for example after a zone outage. Needs `Enforce`. A generated policy has it by default."
                 type: object
                 properties:
                   after:
@@ -1196,7 +1200,7 @@ spec:
                 type: object
                 properties:
                   moves:
-                    description: "The moves of the last hour, oldest first. The latest move is always listed."
+                    description: "The moves of the last day, oldest first, up to 120. The latest move is always listed."
                     type: array
                     maxItems: 120
                     x-kubernetes-list-type: atomic

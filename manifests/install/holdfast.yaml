@@ -199,7 +199,7 @@ rules:
   resources: [lvmvolumes]
   verbs: [get, list, watch]
 - apiGroups: [longhorn.io]
-  resources: [nodes, replicas, volumes]
+  resources: [nodes, replicas, settings, volumes]
   verbs: [get, list, watch]
 - apiGroups: [storage.deckhouse.io]
   resources: [replicatedvolumereplicas, replicatedvolumes]
@@ -256,6 +256,10 @@ rules:
 - apiGroups: [""]
   resources: [pods/eviction]
   verbs: [create]
+# The leader: whether Karpenter must replace a node, so that no hint keeps it.
+- apiGroups: [karpenter.sh]
+  resources: [nodeclaims]
+  verbs: [list]
 # The leader: keeps the policies that it generates for protected namespaces. RBAC cannot restrict that to a label.
 - apiGroups: [holdfast.dev]
   resources: [dataplacementpolicies]

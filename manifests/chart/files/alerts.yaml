@@ -10,10 +10,13 @@ groups:
   - record: holdfast:leader:settled
     expr: sum(holdfast_leader * holdfast_leader offset 1m) > 0
   - alert: HoldfastDataAtRisk
+    # No repair makes a single instance safe that never was.
     expr: |
       (max by (policy) (holdfast_database_at_risk)
         or max by (policy) (last_over_time(holdfast_database_at_risk[5m])) unless on () holdfast:leader:settled) == 1
       unless max by (policy) (last_over_time(holdfast_database_risk_accepted[5m])) == 1
+      unless (max by (policy) (last_over_time(holdfast_database_single[5m])) == 1
+        unless min by (policy) (holdfast:availability:ratio_30d{what="goals"}) > 0)
     for: 15m
     labels:
       severity: warning

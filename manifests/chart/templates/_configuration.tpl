@@ -35,8 +35,8 @@ dryRun:
 {{- end }}
 admission:
   failurePolicy: {{ .Values.failurePolicy }}
-{{- if .Values.refuseDescheduling }}
-  refuseDescheduling: true
+{{- if not .Values.refuseDescheduling }}
+  refuseDescheduling: false
 {{- end }}
 {{- with .Values.operators }}
   operators: {{ toJson . }}
@@ -61,8 +61,8 @@ admission:
 {{- end }}
 leader:
   deployment: holdfast
-{{- if .Values.markForAutoscalers }}
-  markForAutoscalers: true
+{{- if not .Values.markForAutoscalers }}
+  markForAutoscalers: false
 {{- end }}
 {{- if .Values.placeholders.enabled }}
   placeholders:

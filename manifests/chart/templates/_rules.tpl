@@ -17,7 +17,7 @@
   resources: [lvmvolumes]
   verbs: [get, list, watch]
 - apiGroups: [longhorn.io]
-  resources: [nodes, replicas, volumes]
+  resources: [nodes, replicas, settings, volumes]
   verbs: [get, list, watch]
 - apiGroups: [storage.deckhouse.io]
   resources: [replicatedvolumereplicas, replicatedvolumes]

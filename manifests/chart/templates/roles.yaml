@@ -89,6 +89,10 @@ rules:
   resources: [pods/status]
   verbs: [patch]
 {{- end }}
+# The leader: whether Karpenter must replace a node, so that no hint keeps it.
+- apiGroups: [karpenter.sh]
+  resources: [nodeclaims]
+  verbs: [list]
 # The leader: keeps the policies that it generates for protected namespaces. RBAC cannot restrict that to a label.
 - apiGroups: [holdfast.dev]
   resources: [dataplacementpolicies]

@@ -258,6 +258,82 @@
     service:
       name: "holdfast"
       namespace: "holdfast"
+      path: "/key/admission/scales"
+      port: 443
+  failurePolicy: "Ignore"
+  matchConditions:
+  - expression: "(has(object.spec.replicas) ? object.spec.replicas : 0) > (has(oldObject.spec.replicas)\
+      \ ? oldObject.spec.replicas : 0) && (has(oldObject.spec.replicas) ? oldObject.spec.replicas\
+      \ : 0) > 0"
+    name: "more-replicas"
+  matchPolicy: "Equivalent"
+  name: "scale-ups.holdfast.dev"
+  namespaceSelector:
+    matchExpressions:
+    - key: "kubernetes.io/metadata.name"
+      operator: "In"
+      values:
+      - "logs"
+      - "shop"
+  objectSelector: {}
+  rules:
+  - apiGroups:
+    - "apps"
+    apiVersions:
+    - "v1"
+    operations:
+    - "UPDATE"
+    resources:
+    - "statefulsets/scale"
+    scope: "*"
+  sideEffects: "NoneOnDryRun"
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
+      path: "/key/admission/statefulsets"
+      port: 443
+  failurePolicy: "Ignore"
+  matchConditions:
+  - expression: "(has(object.spec.replicas) ? object.spec.replicas : 0) > (has(oldObject.spec.replicas)\
+      \ ? oldObject.spec.replicas : 0) && (has(oldObject.spec.replicas) ? oldObject.spec.replicas\
+      \ : 0) > 0 && (has(object.spec.ordinals) && has(object.spec.ordinals.start)\
+      \ ? object.spec.ordinals.start : 0) <= (has(oldObject.spec.ordinals) && has(oldObject.spec.ordinals.start)\
+      \ ? oldObject.spec.ordinals.start : 0)"
+    name: "more-replicas"
+  matchPolicy: "Equivalent"
+  name: "scale-ups-by-update.holdfast.dev"
+  namespaceSelector:
+    matchExpressions:
+    - key: "kubernetes.io/metadata.name"
+      operator: "In"
+      values:
+      - "logs"
+      - "shop"
+  objectSelector: {}
+  rules:
+  - apiGroups:
+    - "apps"
+    apiVersions:
+    - "v1"
+    operations:
+    - "UPDATE"
+    resources:
+    - "statefulsets"
+    scope: "*"
+  sideEffects: "NoneOnDryRun"
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
       path: "/key/admission/evictions"
       port: 443
   failurePolicy: "Ignore"
@@ -1076,8 +1152,9 @@
   - expression: "[has(object.metadata.labels) ? object.metadata.labels : {}].exists(l,\
       \ (has(object.metadata.ownerReferences) && object.metadata.ownerReferences.exists(o,\
       \ o.kind in ['Job'])) && has(object.spec.volumes) && object.spec.volumes.exists(v,\
-      \ has(v.persistentVolumeClaim) || has(v.ephemeral)) && 'cnpg.io/cluster' in\
-      \ l && 'cnpg.io/jobRole' in l || 'app' in l && 'mon_canary' in l)"
+      \ has(v.persistentVolumeClaim) || has(v.ephemeral)) && ('cnpg.io/cluster' in\
+      \ l && 'cnpg.io/jobRole' in l || 'rook_cluster' in l && 'app' in l && l['app']\
+      \ in ['rook-ceph-osd-prepare']) || 'app' in l && 'mon_canary' in l)"
     name: "chooses-a-members-place"
   matchPolicy: "Equivalent"
   name: "known-initializers.holdfast.dev"

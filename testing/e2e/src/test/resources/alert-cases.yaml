@@ -443,6 +443,34 @@ tests:
     values: 0x16 1x13
   alert_rule_test:
   - {eval_time: 20m, alertname: HoldfastDataAtRisk, exp_alerts: []}
+- name: a single instance raises an alert only if it has been safe before
+  interval: 1m
+  input_series:
+  - series: 'holdfast_database_at_risk{policy="shop/never", instance="a"}'
+    values: 1x40
+  - series: 'holdfast_database_single{policy="shop/never", instance="a"}'
+    values: 1x40
+  - series: 'holdfast_service_level_seconds_total{policy="shop/never", role="db", what="goals", result="hold", instance="a"}'
+    values: 0x40
+  - series: 'holdfast_service_level_seconds_total{policy="shop/never", role="db", what="goals", result="fail", instance="a"}'
+    values: 0+60x40
+  - series: 'holdfast_database_at_risk{policy="shop/pg", instance="a"}'
+    values: 0x10 1x29
+  - series: 'holdfast_database_single{policy="shop/pg", instance="a"}'
+    values: 0x10 1x29
+  - series: 'holdfast_service_level_seconds_total{policy="shop/pg", role="db", what="goals", result="hold", instance="a"}'
+    values: 0+60x10 600x29
+  - series: 'holdfast_service_level_seconds_total{policy="shop/pg", role="db", what="goals", result="fail", instance="a"}'
+    values: 0x10 60+60x29
+  alert_rule_test:
+  - eval_time: 35m
+    alertname: HoldfastDataAtRisk
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: shop, database: pg, policy: shop/pg}
+      exp_annotations:
+        summary: "shop/pg: the database would not tolerate a failure that its policy names, such as losing a zone."
+        runbook: docs/alerts/HoldfastDataAtRisk.md
+        runbook_url: http://localhost:9445/runbook?alert=HoldfastDataAtRisk
 - name: evictions that either instance keeps refusing raise an alert for their database
   interval: 1m
   input_series:

@@ -95,3 +95,27 @@
   command: [plan, -f, control-namespace-is-new.json, -n, knowledge, --state, control-namespace-is-new.state.json]
   exit: [0]
   why: Helm can create the namespace, and its name resembles no other.
+- name: two-volumes-and-room-for-one
+  command: [drain, n1, --dry-run, --state, two-volumes-and-room-for-one.state.json]
+  exit: [1, 2]
+  why: The member has two volumes of 100 GiB, and the only free node has 150 GiB. One copy cannot follow, so the drain would wait until its timeout.
+- name: control-two-volumes-and-room-for-both
+  command: [drain, n1, --dry-run, --state, control-two-volumes-and-room-for-both.state.json]
+  exit: [0]
+  why: The free node has 250 GiB.
+- name: two-volumes-prefer-room-for-both
+  command: [why, db/pg-0, --state, two-volumes-prefer-room-for-both.state.json]
+  exit: [0]
+  contains: ["n5"]
+  lacks: ["they have the same score", "Preferred: n4"]
+  why: Only n5 can take both copies. On n4 one volume would stay on the cordoned node.
+- name: second-new-pod-of-an-argo-rollout
+  command: [why, db/kv-h9-y, --state, second-new-pod-of-an-argo-rollout.state.json]
+  exit: [0]
+  lacks: ["may run on: a1", "Preferred: a"]
+  why: The old pods in the zones b and c will go, and the first new pod is in zone a.
+- name: prepare-job-chooses-the-disk-of-an-osd
+  command: [why, db/rook-ceph-osd-prepare-set1-data-2-x, --state, prepare-job-chooses-the-disk-of-an-osd.state.json]
+  exit: [0]
+  lacks: ["may run on: a1", "Preferred: a"]
+  why: This Job mounts the PVC of the third OSD first. Only zone c keeps the goal.

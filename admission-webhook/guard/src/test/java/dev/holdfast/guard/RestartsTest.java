@@ -138,6 +138,16 @@ class RestartsTest {
     }
 
     @Test
+    void theStrategyRecreateStopsNoMemberWhileTheStatusStillNamesTheOldRevision()
+            throws IOException {
+        cluster.change("db-0", pod -> pod.ready = true);
+        owners.recreatesTo = Optional.of("");
+
+        assertThat(deleteAsController(restarts(_ -> {}), "db-2"))
+                .isInstanceOf(Verdict.Refused.class);
+    }
+
+    @Test
     void theStrategyRecreateIsCheckedForAllOldRevisionsTogether() throws IOException {
         cluster.change(
                 "db-0",

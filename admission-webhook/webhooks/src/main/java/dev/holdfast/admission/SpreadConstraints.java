@@ -14,6 +14,7 @@ import dev.holdfast.view.KnownInitializer;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.RoleMembers;
 import dev.holdfast.view.Topology;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -46,7 +48,7 @@ final class SpreadConstraints {
     private static final int MAX_VALUES = 100;
 
     private static final String WHEN_UNSATISFIABLE = "whenUnsatisfiable";
-    private static final String TEMPLATE_HASH = "pod-template-hash";
+    private static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
     private static final String HARD = "DoNotSchedule";
 
     /**
@@ -101,7 +103,12 @@ final class SpreadConstraints {
         }
         constraints.leaveOutOldPods();
         for (int index : policy.rolesOf(pod)) {
-            constraints.add(policy.roles().get(index).role(), policy.enforcesAny(List.of(index)));
+            RoleMembers role = policy.roles().get(index);
+            if (role.role().replication().sharing() == Replication.By.Pattern) {
+                constraints.addByNames(view, role);
+            } else {
+                constraints.add(role.role(), policy.enforcesAny(List.of(index)));
+            }
         }
         return withoutUnattainable(view, pod, constraints.byKey);
     }
@@ -193,11 +200,11 @@ final class SpreadConstraints {
      * one node. They are selected by hash, because the view may not have them yet.
      */
     private void leaveOutReplicas() {
-        @Nullable String hash = pod.labels().get(TEMPLATE_HASH);
+        @Nullable String hash = pod.labels().get(pod.templateHashKey());
         if (hash != null) {
             leftOut.add(
                     new LabelSelector.Requirement(
-                            TEMPLATE_HASH, LabelSelector.Operator.NotIn, List.of(hash)));
+                            pod.templateHashKey(), LabelSelector.Operator.NotIn, List.of(hash)));
         }
     }
 
@@ -207,43 +214,66 @@ final class SpreadConstraints {
     }
 
     /**
+     * Adds the constraints of a group that only names define. They list the pods that the
+     * StatefulSets have or want now. A later member would be missing, so none is hard.
+     */
+    private void addByNames(ClusterView view, RoleMembers role) {
+        List<String> group = role.groupsOf(pod);
+        if (group.isEmpty() || !pod.labels().containsKey(POD_NAME)) {
+            return;
+        }
+        Stream<PodState> wanted =
+                view.statefulSets(pod.namespace(), policy.policy().spec().selector()).stream()
+                        .flatMap(set ->
+                                IntStream.range(0, Math.min(set.replicas(), MAX_VALUES))
+                                        .mapToObj(set::pod));
+        List<String> names =
+                Stream.concat(
+                                Stream.concat(Stream.of(pod), role.all().values().stream()),
+                                wanted.filter(other ->
+                                        policy.rolesOf(other)
+                                                .contains(policy.roles().indexOf(role))))
+                        .filter(other -> role.groupsOf(other).equals(group))
+                        .map(PodState::name)
+                        .distinct()
+                        .sorted()
+                        .toList();
+        if (names.size() <= MAX_VALUES) {
+            LabelSelector peers =
+                    new LabelSelector(
+                            Map.of(WellKnown.POLICY, policy.policy().label()),
+                            List.of(
+                                    new LabelSelector.Requirement(
+                                            POD_NAME, LabelSelector.Operator.In, names)));
+            role.role().spread().forEach(spread -> add(spread, peers, /* enforced= */ false));
+        }
+    }
+
+    /**
      * Keeps the old pods of a rolling update out of the soft constraints, which would otherwise
-     * outvote the extender's scores.
-     *
-     * <p>If the pod's own Deployment is rolling, other Deployments may follow in a moment. So their
-     * Ready pods are left out, too. The extender knows those, and the constraints are needed for
-     * the new pods that it has not seen on their nodes yet.
+     * outvote the extender's scores. The pod keeps its constraints for life, and Karpenter packs
+     * the pods that they leave out, so all others count.
      */
     private void leaveOutOldPods() {
-        if (pod.deployment().isEmpty()) {
+        if (pod.rolledBy().isEmpty()) {
             return;
         }
         List<PodState> others = policy.groupMatesOf(pod);
         // The newest member stands for the time, so that a second call gives the same patch.
         long now = others.stream().mapToLong(PodState::created).max().orElse(0);
         Set<String> outgoing = OutgoingPods.among(others, pod, now);
-        boolean rolling =
-                others.stream()
-                        .anyMatch(other ->
-                                outgoing.contains(other.name())
-                                        && other.deployment().equals(pod.deployment()));
+        String key = pod.templateHashKey();
         List<String> hashes =
                 others.stream()
-                        .filter(other ->
-                                outgoing.contains(other.name()) || (rolling && other.ready()))
-                        .sorted(
-                                Comparator.comparing((PodState other) ->
-                                                !outgoing.contains(other.name()))
-                                        .thenComparing(PodState::name))
-                        .flatMap(other -> Stream.ofNullable(other.labels().get(TEMPLATE_HASH)))
-                        .filter(hash -> !hash.equals(pod.labels().get(TEMPLATE_HASH)))
+                        .filter(other -> outgoing.contains(other.name()))
+                        .sorted(Comparator.comparing(PodState::name))
+                        .flatMap(other -> Stream.ofNullable(other.labels().get(key)))
+                        .filter(hash -> !hash.equals(pod.labels().get(key)))
                         .distinct()
                         .limit(MAX_VALUES)
                         .toList();
         if (!hashes.isEmpty()) {
-            oldPods.add(
-                    new LabelSelector.Requirement(
-                            TEMPLATE_HASH, LabelSelector.Operator.NotIn, hashes));
+            oldPods.add(new LabelSelector.Requirement(key, LabelSelector.Operator.NotIn, hashes));
         }
     }
 

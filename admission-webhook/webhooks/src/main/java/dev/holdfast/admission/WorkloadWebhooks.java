@@ -10,9 +10,12 @@ import dev.holdfast.guard.Verdict;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.StatefulSetState;
+import dev.holdfast.whatif.ScaleUp;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
@@ -86,21 +89,21 @@ public final class WorkloadWebhooks {
                                 GuardCalls.FORBIDDEN));
     }
 
-    /** Reviews an UPDATE of {@code statefulsets/scale} that lowers the replicas. */
+    /** Reviews an UPDATE of {@code statefulsets/scale}. More replicas get at most a warning. */
     public CompletableFuture<WebhookAnswer> scale(byte[] body) {
         return calls.ask(
                 body,
                 SCALE,
                 (review, view) ->
-                        scaleDown(review, view, stored -> stored.withReplicas(replicas(review))));
+                        resize(review, view, stored -> stored.withReplicas(replicas(review))));
     }
 
-    /** Reviews an UPDATE of a StatefulSet that removes ordinals. */
+    /** Reviews an UPDATE of a StatefulSet that removes ordinals, or only adds some. */
     public CompletableFuture<WebhookAnswer> statefulSet(byte[] body) {
         return calls.ask(
                 body,
                 STATEFUL_SET,
-                (review, view) -> scaleDown(review, view, stored -> edited(stored, review)));
+                (review, view) -> resize(review, view, stored -> edited(stored, review)));
     }
 
     /** Reviews an UPDATE of a StatefulSet that changes the annotation {@link WellKnown#PARKED}. */
@@ -128,9 +131,12 @@ public final class WorkloadWebhooks {
                 whenScaled.asString("").equals("Delete"));
     }
 
-    private CompletableFuture<WebhookAnswer> scaleDown(
+    private CompletableFuture<WebhookAnswer> resize(
             AdmissionReview review, ClusterView view, UnaryOperator<StatefulSetState> edit)
             throws IOException {
+        if (onlyGrows(review)) {
+            return CompletableFuture.completedFuture(scaleUp(review, view));
+        }
         Verdict verdict =
                 scaleDowns.judge(
                         view,
@@ -148,16 +154,40 @@ public final class WorkloadWebhooks {
                         GuardCalls.FORBIDDEN));
     }
 
+    /** Whether an update keeps all ordinals. A Scale has no {@code ordinals}. */
+    private static boolean onlyGrows(AdmissionReview review) {
+        JsonNode before = review.oldObject().orElse(review.object()).path("spec");
+        JsonNode after = review.object().path("spec");
+        int start = after.at("/ordinals/start").asInt(0);
+        int oldStart = before.at("/ordinals/start").asInt(0);
+        return before.path("replicas").asInt(0) > 0
+                && start <= oldStart
+                && start + replicas(review) > oldStart + before.path("replicas").asInt(0);
+    }
+
+    private WebhookAnswer scaleUp(AdmissionReview review, ClusterView view) {
+        List<String> warnings =
+                Optional.ofNullable(view.owner(review.namespace(), review.name()))
+                        .map(set -> ScaleUp.warnings(view, set, replicas(review), time.instant()))
+                        .orElse(List.of());
+        return GuardCalls.answer(
+                review,
+                review.object(),
+                warnings.isEmpty() ? new Verdict.NotAsked() : new Verdict.Warned(warnings),
+                GuardCalls.FORBIDDEN);
+    }
+
     private WebhookAnswer park(AdmissionReview review, ClusterView view) throws IOException {
         ObjectNode statefulSet = review.object();
         JsonNode annotations = statefulSet.path("metadata").path("annotations");
         String order = statefulSet.path("spec").path("podManagementPolicy").asString("");
+        String ordinals = annotations.path(WellKnown.PARKED).asString("");
         Parking.Request request =
                 new Parking.Request(
                         review.namespace(),
                         review.name(),
-                        annotations.path(WellKnown.PARKED).asString(""),
-                        order.equals("Parallel"));
+                        ordinals,
+                        order.equals("Parallel") || annotations.has(WellKnown.MOVING + ordinals));
         return GuardCalls.answer(
                 review, statefulSet, guard.park(view, request), GuardCalls.FORBIDDEN);
     }

@@ -66,6 +66,54 @@ final class PodHookSpreadTest extends PodReviews {
     }
 
     @Test
+    void aGroupByPatternGetsSoftConstraintsThatListItsPods() {
+        SmallCluster cluster =
+                nodes().enforce(
+                                "replication: {by: Pattern, pattern: '-(\\d)$', factor: 2}, spread: [{domain: zone, max: 1, mode: Required}]")
+                        .db("other-0@a1", "other-1@b1");
+
+        JsonNode constraint =
+                Reviewed.pod(
+                                cluster.view(),
+                                Reviewed.db0(
+                                        "metadata: {labels: {statefulset.kubernetes.io/pod-name: db-0}}"))
+                        .at("/spec/topologySpreadConstraints/0");
+
+        assertThat(constraint.path("whenUnsatisfiable").asString()).isEqualTo("ScheduleAnyway");
+        assertThat(constraint.at("/labelSelector/matchExpressions"))
+                .isEqualTo(
+                        yaml(
+                                "[{key: statefulset.kubernetes.io/pod-name, operator: In, values: [db-0, other-0]}]"));
+    }
+
+    @Test
+    void theOldPodsOfAnArgoRolloutAreLeftOutByItsOwnLabel() {
+        SmallCluster cluster =
+                nodes().enforce(THREE)
+                        .deployed(100, "x-x1-1@a1")
+                        .change(
+                                "x-x1-1",
+                                pod ->
+                                        pod.labels =
+                                                Map.of(
+                                                        "app",
+                                                        "db",
+                                                        "rollouts-pod-template-hash",
+                                                        "x1"));
+        ObjectNode review = Reviewed.db0("metadata: {labels: {rollouts-pod-template-hash: x2}}");
+        ((ObjectNode) review.at("/request/object/metadata/ownerReferences/0"))
+                .put("kind", "ReplicaSet")
+                .put("name", "x-x2");
+
+        assertThat(
+                        Reviewed.pod(cluster.view(), review)
+                                .at(
+                                        "/spec/topologySpreadConstraints/0/labelSelector/matchExpressions"))
+                .isEqualTo(
+                        yaml("[{key: rollouts-pod-template-hash, operator: NotIn, values: [x1]}]"));
+    }
+
+    @Test
     void onlyAHardConstraintCountsTheOldPodsOfARollout() {
         SmallCluster cluster =
                 nodes().enforce(THREE + ", spread: [{domain: node, max: 1, mode: Required}]")
@@ -82,8 +130,7 @@ final class PodHookSpreadTest extends PodReviews {
         assertThat(constraints.at("/0/whenUnsatisfiable").asString()).isEqualTo("DoNotSchedule");
         assertThat(constraints.at("/0/labelSelector").has("matchExpressions")).isFalse();
         assertThat(constraints.at("/1/labelSelector/matchExpressions"))
-                .isEqualTo(
-                        yaml("[{key: pod-template-hash, operator: NotIn, values: [x1, z1, y1]}]"));
+                .isEqualTo(yaml("[{key: pod-template-hash, operator: NotIn, values: [x1, z1]}]"));
     }
 
     @Test

@@ -22,6 +22,7 @@ import dev.holdfast.app.command.DemoCommand;
 import dev.holdfast.app.command.ExplainCommand;
 import dev.holdfast.app.command.SchedulerConfigCommand;
 import dev.holdfast.app.command.ServeCommand;
+import dev.holdfast.app.command.UninstalledHook;
 import dev.holdfast.app.config.DurationSyntax;
 import dev.holdfast.app.report.ReportCommand;
 import dev.holdfast.cluster.storage.StorageProfiles;
@@ -143,6 +144,7 @@ public final class Main implements Callable<Integer> {
             line.addSubcommand(help);
             line.addSubcommand("completion", completion());
             line.addSubcommand(KubectlCompletion.command());
+            line.addSubcommand(new UninstalledHook());
         }
         line.setExitCodeExceptionMapper(
                 e -> e instanceof CommandLine.ParameterException ? ExitCode.USAGE : ExitCode.BUG);

@@ -17,7 +17,7 @@ public final class HelpExamples {
 
     static Stream<String> commands() {
         return Main.commandLine().getSubcommands().keySet().stream()
-                .filter(name -> !name.equals("help") && !name.equals("__complete"));
+                .filter(name -> !name.equals("help") && !name.startsWith("__"));
     }
 
     /** The arguments of the examples that need a cluster. ReportKT runs {@code report}. */

@@ -8,6 +8,7 @@ import dev.holdfast.presets.format.Preset;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -49,7 +50,7 @@ final class RolesTest {
                                 "holdfast.dev/datareports"));
         StorageProfiles.builtIn()
                 .forEach(profile ->
-                        profile.resources()
+                        Stream.concat(profile.resources().stream(), profile.settings().stream())
                                 .forEach(each -> expected.add(each.group() + "/" + each.plural())));
 
         assertThat(granted("get", "list", "watch")).isEqualTo(expected);
@@ -66,11 +67,12 @@ final class RolesTest {
     }
 
     @Test
-    void whatOnlyQuestionsNeedMayOnlyBeListed() {
+    void whatIsNotWatchedMayOnlyBeListed() {
         assertThat(granted("list"))
                 .containsExactly(
                         "/limitranges",
                         "/resourcequotas",
+                        "karpenter.sh/nodeclaims",
                         "longhorn.io/backingimages",
                         "policy/poddisruptionbudgets",
                         "scheduling.k8s.io/priorityclasses");

@@ -181,7 +181,7 @@ final class AssembledSystems {
                                         StorageFact.ChangedDisks::node,
                                         StorageFact.ChangedDisks::disks,
                                         (first, _) -> first)),
-                Vendors.named(profile.name()).flatMap(StorageVendor::toAddDiskAnew),
+                Vendors.named(profile.name()).flatMap(StorageVendor::commands),
                 facts(profile, StorageFact.Does.class)
                         .map(StorageFact.Does::habit)
                         .collect(Collectors.toSet()),

@@ -7,6 +7,8 @@ import dev.holdfast.cluster.storage.AffinityCopies;
 import dev.holdfast.cluster.storage.CopyIndex;
 import dev.holdfast.cluster.storage.CopyRules;
 import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.cluster.vendor.StorageVendor;
+import dev.holdfast.cluster.vendor.all.Vendors;
 import dev.holdfast.kube.ApiResource;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.Copies;
@@ -318,6 +320,21 @@ final class AssembledVolumes {
                 index.retention(volume, keyed.key));
     }
 
+    private static Map<String, String> attributes(PersistentVolume volume, Copies copies) {
+        boolean renamed =
+                !volume.handle().equals(volume.name())
+                        && copies instanceof Copies.Listed listed
+                        && Vendors.named(listed.system())
+                                .flatMap(StorageVendor::commands)
+                                .isPresent();
+        if (!renamed) {
+            return volume.attributes();
+        }
+        Map<String, String> all = new HashMap<>(volume.attributes());
+        all.put(VolumeState.HANDLE, volume.handle());
+        return all;
+    }
+
     /** Builds a volume, and passes it on if it differs from the one in the view. */
     private void publish(PersistentVolume volume, Copies copies, VolumeRetention retention) {
         VolumeState state =
@@ -326,7 +343,7 @@ final class AssembledVolumes {
                         affinity(volume, copies),
                         copies,
                         volume.driver(),
-                        volume.attributes(),
+                        attributes(volume, copies),
                         volume.stored(),
                         volume.access(),
                         volume.storageClass(),

@@ -126,7 +126,7 @@ public final class ViewAssembly {
             }
             case ObservedObject.OfVolume(var volume) -> volumes.put(volume);
             case ObservedObject.OfStorage(var facts) -> put(Map.of(id, facts));
-            case ObservedObject.OfNamespace(_, var label, _) ->
+            case ObservedObject.OfNamespace(_, var label, _, _) ->
                     put(new Change.LocalityPut(id.name(), byLabel.modeOf(id.name(), label)));
             case ObservedObject.OfDrains _,
                     ObservedObject.OfBackingImage _,
@@ -150,6 +150,18 @@ public final class ViewAssembly {
         nodes.put(facts);
         systems.put(facts);
         volumes.put(facts);
+        for (List<StorageFact> ofObject : facts.values()) {
+            for (StorageFact fact : ofObject) {
+                if (fact instanceof StorageFact.PlacementSetting(_, var setting)
+                        && view.listed()
+                                .about(setting.getClass(), setting.subject())
+                                .limit(1)
+                                .noneMatch(setting::equals)) {
+                    // The newest fact hides the earlier ones.
+                    apply(new Change.ListedPut(List.of(setting)));
+                }
+            }
+        }
     }
 
     /** Enters what presets, the descriptions of database software, have found in a namespace. */
@@ -174,6 +186,13 @@ public final class ViewAssembly {
     /** Sets the enforcement of a namespace's generated policies; empty if it is not protected. */
     public void protect(String namespace, Optional<Enforcement> enforcement) {
         apply(new Change.ProtectionPut(namespace, enforcement));
+    }
+
+    /** Sets whether a namespace objects to the moves that nobody asked for. */
+    public void optOutOfMoves(String namespace, boolean optsOut) {
+        if (optsOut != view.optsOutOfMoves(namespace)) {
+            apply(new Change.MovesOptOutPut(namespace, optsOut));
+        }
     }
 
     /**

@@ -209,7 +209,14 @@ final class GeneratedAnswersTest {
         DataPlacementPolicy printed =
                 Documents.decoded(Documents.yaml(Examples.about(db).init(Enforcement.Warn).text()));
         assertThat(printed.key()).isEqualTo(stored.key());
-        assertThat(printed.spec()).isEqualTo(stored.spec());
+        assertThat(printed.spec())
+                .usingRecursiveComparison()
+                .ignoringFields("moveBack")
+                .isEqualTo(stored.spec());
+        assertThat(stored.spec().moveBack()).isPresent();
+        assertThat(printed.spec().moveBack())
+                .as("a person's policy has only the moves that they ask for")
+                .isEmpty();
         assertThat(printed.generated()).isFalse();
 
         db.set("kv", 0, ETCD);

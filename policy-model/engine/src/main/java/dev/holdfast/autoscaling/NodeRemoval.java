@@ -270,7 +270,7 @@ public final class NodeRemoval {
                         .formatted(pod.node().orElseThrow(), pod.key(), cause),
                 List.of(
                         new Remedy.InWords(
-                                "set markForAutoscalers=true, so that the autoscaler chooses other nodes and does not evict this node's other pods in vain"),
+                                "keep the node, or first add another that the member can use in its place"),
                         new Remedy.Exempt(pod.namespace(), pod.name())));
     }
 }

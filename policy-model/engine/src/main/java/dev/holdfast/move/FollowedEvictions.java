@@ -48,18 +48,20 @@ public final class FollowedEvictions {
             return Optional.empty();
         }
         PodState pod = users.getFirst();
-        return FollowingCopy.among(view, DataVolume.allOf(view, pod)).stream()
+        List<FollowingCopy> copies = FollowingCopy.among(view, DataVolume.allOf(view, pod));
+        return copies.stream()
                 .filter(copy -> copy.volume().equals(Optional.of(volume)))
                 .findFirst()
                 .flatMap(copy ->
                         pod.node().filter(isDrained.negate()).isPresent()
                                 ? pod.node().map(view::node).filter(copy::reaches)
-                                : nextNode(pod, copy, isDrained))
+                                : nextNode(pod, copies, isDrained))
                 .map(NodeState::name);
     }
 
+    /** Returns a node that takes the pod and all its following copies. */
     private Optional<NodeState> nextNode(
-            PodState pod, FollowingCopy copy, Predicate<String> isDrained) {
+            PodState pod, List<FollowingCopy> copies, Predicate<String> isDrained) {
         PodState next = Successor.of(view, pod);
         NodeFilter policy =
                 Placement.decide(view.apply(new Change.PodPut(next)), next, view.time())
@@ -72,7 +74,7 @@ public final class FollowedEvictions {
                 .filter(node ->
                         !isDrained.test(node.name())
                                 && Moves.isOpen(next, node)
-                                && copy.reaches(node)
+                                && copies.stream().allMatch(copy -> copy.reaches(node))
                                 && fit.get().takes(next, node)
                                 && moves.keepsMargins(pod, node.name()))
                 .findFirst();

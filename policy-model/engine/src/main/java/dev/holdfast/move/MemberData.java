@@ -62,14 +62,14 @@ record MemberData(ClusterView view, PodState pod, List<Group> groups) {
     }
 
     /** A report knows better than the labels who is a witness. */
-    private boolean holdsData(Group group) {
+    boolean holdsData(Group group) {
         @Nullable ReportedGroup reported = group.reported();
         return reported == null
                 ? group.context().role().replication().data(pod.labels()) > 0
                 : reported.report().hasDataOn(pod.name(), reported.group());
     }
 
-    private boolean othersHaveAllWrites(Group group) {
+    boolean othersHaveAllWrites(Group group) {
         Question acked = Question.now(group.context().topology().domains().size(), Operation.Acked);
         return group.with(pod, GroupBuilder::addEmpty).result(acked) == Result.HOLD;
     }

@@ -14,7 +14,6 @@ import dev.holdfast.replica.PodLocality;
 import dev.holdfast.replica.RoleHealth;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.replica.VolumeInUse;
-import dev.holdfast.report.Member;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
@@ -117,14 +116,9 @@ public final class Moves {
     public List<PodState> members() {
         TreeMap<String, PodState> byName = new TreeMap<>();
         policy.roles().forEach(role -> role.all().forEach(byName::put));
-        return byName.values().stream().sorted(Comparator.comparing(this::leads)).toList();
-    }
-
-    private boolean leads(PodState pod) {
-        return view.reportsOf(pod).stream()
-                .map(report -> report.member(pod.name()))
-                .filter(Objects::nonNull)
-                .anyMatch(Member::leads);
+        return byName.values().stream()
+                .sorted(Comparator.comparing(pod -> Primaries.isReportedLeader(view, pod)))
+                .toList();
     }
 
     /** Whether this member should move now, or why not. */

@@ -315,13 +315,8 @@ public sealed interface StorageRemedy extends Remedy {
             String system,
             String namespace,
             Map<String, List<String>> disks,
-            Optional<DiskCommand> how)
+            Optional<StorageCommands> how)
             implements NoRebuild {
-        /** Writes one storage system's command that removes a disk and adds it again. */
-        public interface DiskCommand {
-            /** Returns the command for a shell, given the namespace of the storage system. */
-            String addAnew(String namespace, String node, String disk);
-        }
 
         @Override
         public String cause() {

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,7 @@ public final class CopyPlaces {
     private final ClusterView view;
     private final String system;
     private final String driver;
+    private final CopyNeeds needs;
     private final ClassRules rules;
     private final long size;
     private final @Nullable VolumeState volume;
@@ -43,8 +45,17 @@ public final class CopyPlaces {
     private final Optional<Hosts> hosts;
     private final Set<String> served;
 
+    /** The places of the other volumes that follow the same pod. */
+    private final List<CopyPlaces> companions;
+
     private CopyPlaces(
-            ClusterView view, String driver, CopyNeeds needs, @Nullable VolumeState volume) {
+            ClusterView view,
+            String driver,
+            CopyNeeds needs,
+            @Nullable VolumeState volume,
+            List<CopyPlaces> companions) {
+        this.needs = needs;
+        this.companions = companions;
         this.view = view;
         this.system = needs.system();
         this.driver = driver;
@@ -79,7 +90,8 @@ public final class CopyPlaces {
                         own.follows(),
                         made != null && byClass ? made.layout() : own.layout(),
                         true),
-                volume);
+                volume,
+                List.of());
     }
 
     private static long requestOf(ClusterView view, VolumeState volume) {
@@ -96,7 +108,13 @@ public final class CopyPlaces {
                 view,
                 CsiMigration.driverOf(made.provisioner()),
                 new CopyNeeds(made.layout().system(), size, 0, false, made.layout(), true),
-                null);
+                null,
+                List.of());
+    }
+
+    /** Returns the places where the copy fits together with those of other volumes. */
+    CopyPlaces beside(List<CopyPlaces> others) {
+        return new CopyPlaces(view, driver, needs, volume, others);
     }
 
     /** Returns the verdict on a node. Of several causes, it names the one that lasts longest. */
@@ -156,19 +174,36 @@ public final class CopyPlaces {
             disks = Optional.of(List.of(space));
         }
         List<VolumeState> arriving = view.arrivingOn(node.name());
-        return arriving.isEmpty() ? disks : disks.map(free -> without(arriving, node, free));
+        return arriving.isEmpty() && companions.isEmpty()
+                ? disks
+                : disks.map(free -> without(arriving, node, free));
+    }
+
+    /**
+     * Whether the copy would take further space on a node, which none of the arriving ones stands
+     * for.
+     */
+    private boolean needsSpaceOn(NodeState node, List<VolumeState> arriving) {
+        return volume == null
+                || (!volume.takesSpaceOn(node.name())
+                        && arriving.stream()
+                                .noneMatch(other -> other.name().equals(volume.name())));
     }
 
     /** Gives each other copy that fits the emptiest disk. One that does not fit takes nothing. */
     private List<Long> without(List<VolumeState> arriving, NodeState node, List<Long> disks) {
         List<Long> left = new ArrayList<>(disks);
         List<Long> sizes =
-                arriving.stream()
-                        .filter(other ->
-                                other.needs().system().equals(system)
-                                        && (volume == null || !other.name().equals(volume.name())))
-                        .map(VolumeState::needs)
-                        .filter(needs -> mayFit(needs, node))
+                Stream.concat(
+                                arriving.stream()
+                                        .filter(other ->
+                                                volume == null
+                                                        || !other.name().equals(volume.name()))
+                                        .map(VolumeState::needs),
+                                companions.stream()
+                                        .filter(other -> other.needsSpaceOn(node, arriving))
+                                        .map(other -> other.needs))
+                        .filter(other -> other.system().equals(system) && mayFit(other, node))
                         .map(CopyNeeds::size)
                         .sorted()
                         .toList();

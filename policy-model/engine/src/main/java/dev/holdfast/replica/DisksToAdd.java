@@ -58,8 +58,7 @@ public final class DisksToAdd {
                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         return disks.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new AddDisksAnew(system, hosts.namespace(), disks, hosts.toAddDiskAnew()));
+                : Optional.of(new AddDisksAnew(system, hosts.namespace(), disks, hosts.commands()));
     }
 
     /**
@@ -75,7 +74,7 @@ public final class DisksToAdd {
                                         .about(ListedFact.WipedDisks.class, node)
                                         .anyMatch(wipe -> wipe.at() > since))
                         .toList();
-        return wiped.isEmpty() || hosts.toAddDiskAnew().isEmpty()
+        return wiped.isEmpty() || hosts.commands().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new StorageRemedy.AddUnnoticedDisks(system, wiped));
     }

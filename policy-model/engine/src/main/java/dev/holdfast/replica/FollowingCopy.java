@@ -5,6 +5,7 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.Copies.Listed;
 import dev.holdfast.view.Copy;
 import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
 import dev.holdfast.view.StorageSystemState;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.storage.AccessModes;
@@ -12,6 +13,7 @@ import dev.holdfast.view.storage.StorageHabit;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,15 +30,90 @@ public record FollowingCopy(
     /** The ids of the nodes that certainly get the copy, and of those that certainly do not. */
     public record Nodes(BitSet reached, BitSet refused) {}
 
-    /** Returns those of some volumes that follow their pod. */
+    /** Returns those of one pod's volumes that follow it. They must all fit on a node together. */
     public static List<FollowingCopy> among(ClusterView view, List<DataVolume> volumes) {
-        return volumes.stream().flatMap(data -> of(view, data).stream()).toList();
+        List<FollowingCopy> alone =
+                volumes.stream().flatMap(data -> alone(view, data).stream()).toList();
+        return alone.size() < 2
+                ? alone
+                : alone.stream()
+                        .map(copy ->
+                                new FollowingCopy(
+                                        view,
+                                        copy.claim,
+                                        copy.volume,
+                                        copy.places.beside(
+                                                alone.stream()
+                                                        .filter(other ->
+                                                                !other.claim.equals(copy.claim))
+                                                        .map(FollowingCopy::places)
+                                                        .toList())))
+                        .toList();
+    }
+
+    /** Returns the copy of one of a pod's volumes, as {@link #among} all of them. */
+    public static Optional<FollowingCopy> of(ClusterView view, PodState pod, DataVolume data) {
+        return alone(view, data)
+                .flatMap(own ->
+                        among(view, DataVolume.allOf(view, pod)).stream()
+                                .filter(copy -> copy.claim.equals(own.claim))
+                                .findFirst());
     }
 
     /**
-     * Returns the copy of a volume that is new, or that has all its copies. Others do not follow.
+     * Returns the names of a pod's claims whose copy is to follow it to a node, and is not current
+     * there yet.
      */
-    public static Optional<FollowingCopy> of(ClusterView view, DataVolume data) {
+    public static List<String> awaitedOn(ClusterView view, PodState pod, String name) {
+        @Nullable NodeState node = view.node(name);
+        return DataVolume.allOf(view, pod).stream()
+                .filter(data ->
+                        node != null
+                                && data.volume() instanceof VolumeState volume
+                                && volume.needs().follows()
+                                && volume.copies() instanceof Listed listed
+                                && !listed.has(name, Copy.State.Current)
+                                && (listed.has(name, Copy.State.Rebuilding)
+                                        || of(view, pod, data)
+                                                .filter(copy -> copy.reaches(node))
+                                                .isPresent()))
+                .map(data -> data.mount().claim())
+                .toList();
+    }
+
+    /** Whether a volume follows its pod: it is new, or has all its copies. */
+    public static boolean follows(ClusterView view, DataVolume data) {
+        return alone(view, data).isPresent();
+    }
+
+    /**
+     * Returns the command that makes a volume follow its pod. Empty if the storage system has none,
+     * if nothing would change, or while the volume lacks a copy.
+     *
+     * @param more how many copies the volume is to gain
+     */
+    public static Optional<String> commandToFollow(ClusterView view, DataVolume data, int more) {
+        @Nullable VolumeState volume = data.volume();
+        if (volume == null
+                || !(volume.copies() instanceof Listed listed)
+                || listed.living(view) < listed.wanted()
+                || (volume.needs().follows() && more == 0)) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(view.storageSystemOf(volume))
+                .flatMap(StorageSystemState::hosts)
+                .flatMap(hosts ->
+                        hosts.commands()
+                                .map(commands ->
+                                        commands.followPod(
+                                                hosts.namespace(),
+                                                volume.nameInStorage(),
+                                                more == 0
+                                                        ? OptionalInt.empty()
+                                                        : OptionalInt.of(listed.wanted() + more))));
+    }
+
+    private static Optional<FollowingCopy> alone(ClusterView view, DataVolume data) {
         @Nullable ClaimState claim = data.claim();
         @Nullable VolumeState volume = data.volume();
         if (claim == null || !(data.unbound() || (volume != null && follows(view, volume)))) {

@@ -156,11 +156,11 @@ final class MemberVolumes {
         Volumes volumes = new Volumes(new SiteNeed[data.size()], new SiteNeed[data.size()]);
         boolean dependsOnHome = false;
         for (int i = 0; i < data.size(); i++) {
-            SiteNeed serving = volume(first.volume(), data.get(i), home, true);
+            SiteNeed serving = volume(pod, first.volume(), data.get(i), home, true);
             volumes.serving[i] = serving;
             volumes.living[i] =
                     serving.count() > 1
-                            ? volume(first.volume(), data.get(i), home, false)
+                            ? volume(pod, first.volume(), data.get(i), home, false)
                             : serving;
             dependsOnHome |= data.get(i).goesWhereItsPodRuns();
             if (isDoubtful(serving, pod)
@@ -221,9 +221,10 @@ final class MemberVolumes {
      * @param toAttach true for what it needs to be attached; false for what it needs to keep its
      *     data
      */
-    private SiteNeed volume(Volume declared, DataVolume data, int home, boolean toAttach) {
+    private SiteNeed volume(
+            PodState pod, Volume declared, DataVolume data, int home, boolean toAttach) {
         @Nullable SiteNeed supposed =
-                copiesFollow ? ofFollowingCopy(declared, data, home, toAttach) : null;
+                copiesFollow ? ofFollowingCopy(pod, declared, data, home, toAttach) : null;
         if (supposed != null) {
             return supposed;
         }
@@ -256,8 +257,8 @@ final class MemberVolumes {
      * Returns what a volume needs once its copy has followed its pod; null if that changes nothing.
      */
     private @Nullable SiteNeed ofFollowingCopy(
-            Volume declared, DataVolume data, int home, boolean toAttach) {
-        @Nullable FollowingCopy copy = FollowingCopy.of(context.view(), data).orElse(null);
+            PodState pod, Volume declared, DataVolume data, int home, boolean toAttach) {
+        @Nullable FollowingCopy copy = FollowingCopy.of(context.view(), pod, data).orElse(null);
         @Nullable NodeState node =
                 copy == null
                         ? null

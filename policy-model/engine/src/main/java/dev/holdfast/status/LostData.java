@@ -1,5 +1,6 @@
 package dev.holdfast.status;
 
+import dev.holdfast.reason.HoldfastCommand;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.Copies;
@@ -32,7 +33,7 @@ final class LostData {
         }
         String advice =
                 othersHaveData.getAsBoolean()
-                        ? "Delete PVC %s and then the pod, so that it starts empty"
+                        ? toStartEmpty(pod)
                         : "Keep PVC %s: no other member is known to have that data. If a node still has the disk, "
                                 + (data.isListed()
                                         ? "add it to the storage system again"
@@ -44,6 +45,14 @@ final class LostData {
                                 pod.name(),
                                 String.join(" and ", new TreeSet<>(nodes)),
                                 advice.formatted(data.mount().claim())));
+    }
+
+    /** Returns a format that takes the name of the claim. */
+    private static String toStartEmpty(PodState pod) {
+        return pod.ordinal().isPresent()
+                ? "To replace PVC %s by an empty one, once the other members are known to have its data: "
+                        + HoldfastCommand.move(pod.namespace(), pod.name())
+                : "Check in the database that the other members have all data. Then delete PVC %s and the pod, so that it starts empty";
     }
 
     /** What the volume calls its nodes; empty unless all are gone. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A database that has no pod and is not about to get one: it was scaled to zero, or hibernates.
@@ -41,6 +42,26 @@ public record StoppedDatabase(List<String> claims) {
                         && pods.stream().allMatch(pod -> pod.finished() || pod.claims().isEmpty())
                         && !(owners.isEmpty() && claims.isEmpty());
         return stopped ? Optional.of(new StoppedDatabase(List.copyOf(claims))) : Optional.empty();
+    }
+
+    /**
+     * Whether only the claims of a database are left. CloudNativePG has no StatefulSet, and its
+     * claims go with its Cluster.
+     */
+    public static boolean isDeleted(ClusterView view, PolicyMembers policy) {
+        String namespace = policy.policy().namespace();
+        return of(view, policy)
+                .filter(stopped ->
+                        view.statefulSets(namespace, policy.policy().spec().selector()).isEmpty()
+                                && stopped.claims.stream()
+                                        .flatMap(name ->
+                                                Stream.ofNullable(view.claim(namespace, name)))
+                                        .noneMatch(claim ->
+                                                claim.labels()
+                                                        .containsKey(
+                                                                KnownInitializer.CLOUD_NATIVE_PG_JOB
+                                                                        .databaseKey())))
+                .isPresent();
     }
 
     /** CloudNativePG's claims lack a label of its members, and have those of its initializers. */

@@ -81,6 +81,9 @@ public sealed interface Change {
      */
     record ProtectionPut(String namespace, Optional<Enforcement> enforcement) implements Change {}
 
+    /** A namespace has got or lost its objection to the moves that nobody asked for. */
+    record MovesOptOutPut(String namespace, boolean optsOut) implements Change {}
+
     /**
      * The watches of a namespace have not delivered their first lists yet, or now have.
      *

@@ -579,6 +579,11 @@ public final class ClusterView {
         return Optional.ofNullable(parts.protections.get(namespace));
     }
 
+    /** Whether a namespace has {@link WellKnown#MOVE_BACK} with another value than {@code true}. */
+    public boolean optsOutOfMoves(String namespace) {
+        return parts.optedOutOfMoves.containsKey(namespace);
+    }
+
     /**
      * Returns whether pods without a policy in a namespace are placed beside their volumes: by its
      * label, or by the installation's default. Empty if neither is known.

@@ -14,6 +14,7 @@ import java.util.Set;
  * @param primary whether this member takes the writes
  * @param rolesWithoutWrites the roles whose quorums say nothing about writes, such as the role of
  *     the members that can be elected
+ * @param hasPreset whether a preset describes the member, and so knows where it keeps its data
  */
 public record Durability(
         boolean resyncs,
@@ -22,7 +23,8 @@ public record Durability(
         Writes writes,
         boolean primary,
         Set<String> rolesWithoutWrites,
-        Query query) {
+        Query query,
+        boolean hasPreset) {
     /** The facts about software that no preset knows. */
     public static final Durability UNKNOWN =
             new Durability(
@@ -32,7 +34,8 @@ public record Durability(
                     Writes.BY_QUORUM,
                     false,
                     Set.of(),
-                    Query.UNSUPPORTED);
+                    Query.UNSUPPORTED,
+                    false);
 
     /** Which members have a write when the database acknowledges it. */
     public enum Writes {

@@ -46,13 +46,19 @@ public record KnownInitializer(
                     Map.entry("mon_daemon", "true"),
                     Map.entry("mon_canary", "true"));
 
-    /** Selects the canaries, by their labels alone. */
-    public static final LabelSelector CANARIES =
-            new LabelSelector(
-                    Map.of(),
-                    Stream.of(CANARY.databaseKey, CANARY.ownLabel.getKey())
-                            .map(key -> new Requirement(key, Operator.Exists, List.of()))
-                            .toList());
+    /**
+     * The Job that first mounts the PVC of a Ceph OSD: {@code makeJob} in Rook's {@code
+     * osd/provision_spec.go}.
+     */
+    public static final KnownInitializer OSD_PREPARATION =
+            new KnownInitializer(
+                    "the Jobs that prepare OSDs",
+                    "rook_cluster",
+                    Map.entry("app", "rook-ceph-osd"),
+                    Map.entry("app", "rook-ceph-osd-prepare"));
+
+    /** Those that are Jobs, and mount the member's PVC. */
+    public static final List<KnownInitializer> JOBS = List.of(CLOUD_NATIVE_PG_JOB, OSD_PREPARATION);
 
     public static boolean isCanary(PodState pod) {
         return pod.labels().containsKey(CANARY.ownLabel.getKey())
@@ -64,17 +70,36 @@ public record KnownInitializer(
         if (isCanary(pod)) {
             return Optional.of(CANARY);
         }
-        return Optional.of(CLOUD_NATIVE_PG_JOB)
-                .filter(job ->
-                        pod.isOwnedBy("Job")
-                                && !pod.claims().isEmpty()
-                                && pod.labels().containsKey(job.databaseKey)
-                                && pod.labels().containsKey(job.ownLabel.getKey()));
+        return !pod.isOwnedBy("Job") || pod.claims().isEmpty()
+                ? Optional.empty()
+                : JOBS.stream().filter(job -> job.selector().matches(pod.labels())).findFirst();
+    }
+
+    /**
+     * Selects these pods, by their labels alone. A label that the members have too is compared by
+     * its value.
+     */
+    public LabelSelector selector() {
+        Requirement own =
+                ownLabel.getKey().equals(memberLabel.getKey())
+                        ? new Requirement(
+                                ownLabel.getKey(), Operator.In, List.of(ownLabel.getValue()))
+                        : new Requirement(ownLabel.getKey(), Operator.Exists, List.of());
+        return new LabelSelector(
+                Map.of(), List.of(new Requirement(databaseKey, Operator.Exists, List.of()), own));
+    }
+
+    /**
+     * Whether the operator starts these pods for all new members at once, so that each must count
+     * the others.
+     */
+    public boolean comeTogether() {
+        return !equals(CLOUD_NATIVE_PG_JOB);
     }
 
     /** Returns the initializer that chooses the place of a member with these labels. */
     public static Optional<KnownInitializer> ofMember(Map<String, String> labels) {
-        return Stream.of(CANARY, CLOUD_NATIVE_PG_JOB)
+        return Stream.concat(Stream.of(CANARY), JOBS.stream())
                 .filter(known -> labels.entrySet().contains(known.memberLabel))
                 .findFirst();
     }

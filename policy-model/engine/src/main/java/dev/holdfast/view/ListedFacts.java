@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The {@link ListedFact}s of a view, indexed by kind and by the object that each is about. They
- * come from objects that only commands list, so no webhook and no scheduling decision depends on
- * them. Immutable.
+ * The {@link ListedFact}s of a view, indexed by kind and by the object that each is about. Except
+ * for a storage system's settings, they come from objects that only commands list, so no webhook
+ * and no scheduling decision depends on them. Immutable.
  */
 public final class ListedFacts {
     static final ListedFacts NONE = new ListedFacts(List.of());

@@ -67,6 +67,9 @@ public record PodState(
         Set<PodTrait> traits,
         PodNeeds needs,
         Software software) {
+    private static final String TEMPLATE_HASH = "pod-template-hash";
+    private static final String ROLLOUT_HASH = "rollouts-pod-template-hash";
+
     /** No annotation of a real pod has a space in its key. */
     private static final String NAMED_NODE = "spec nodeName";
 
@@ -197,7 +200,24 @@ public record PodState(
 
     /** The name of its Deployment, which that of its ReplicaSet tells. */
     public Optional<String> deployment() {
-        String hash = "-" + labels.get("pod-template-hash");
+        return aboveReplicaSet(TEMPLATE_HASH);
+    }
+
+    /**
+     * The name of what replaces it by the pods of another ReplicaSet: its Deployment, or its Argo
+     * Rollout.
+     */
+    public Optional<String> rolledBy() {
+        return aboveReplicaSet(templateHashKey());
+    }
+
+    /** The label that tells the ReplicaSets of {@link #rolledBy} apart. */
+    public String templateHashKey() {
+        return labels.containsKey(ROLLOUT_HASH) ? ROLLOUT_HASH : TEMPLATE_HASH;
+    }
+
+    private Optional<String> aboveReplicaSet(String hashKey) {
+        String hash = "-" + labels.get(hashKey);
         return owner.map(Owner::name)
                 .filter(made -> made.endsWith(hash))
                 .map(made -> made.substring(0, made.length() - hash.length()));

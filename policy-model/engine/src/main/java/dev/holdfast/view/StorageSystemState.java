@@ -1,7 +1,7 @@
 package dev.holdfast.view;
 
 import dev.holdfast.reason.NodeClosure;
-import dev.holdfast.reason.StorageRemedy.AddDisksAnew.DiskCommand;
+import dev.holdfast.reason.StorageCommands;
 import dev.holdfast.view.database.BudgetCondition;
 import dev.holdfast.view.storage.StorageHabit;
 import java.util.List;
@@ -72,7 +72,7 @@ public record StorageSystemState(
      * @param prefix how the names of these pods begin
      * @param closed by node name, why the system puts no new copies on that node
      * @param changedDisks by node name, its disks that were wiped and must be added anew
-     * @param toAddDiskAnew the command for such a disk; absent if it is not known
+     * @param commands absent if they are not known
      * @param settings what messages call the setting that causes a habit, whether it is on or not
      * @param toRebuildDetached how to switch {@link StorageHabit#REBUILDS_DETACHED} on, as a
      *     clause; absent if it has no such setting
@@ -84,7 +84,7 @@ public record StorageSystemState(
             String prefix,
             Map<String, NodeClosure> closed,
             Map<String, List<String>> changedDisks,
-            Optional<DiskCommand> toAddDiskAnew,
+            Optional<StorageCommands> commands,
             Set<StorageHabit> habits,
             Map<StorageHabit, String> settings,
             Optional<String> toRebuildDetached,

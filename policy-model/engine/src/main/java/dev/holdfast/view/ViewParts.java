@@ -63,6 +63,7 @@ final class ViewParts {
     List<Unread> unread = List.of();
     PersistentMap<String, DatabaseFacts> facts = PersistentMap.empty();
     PersistentMap<String, Enforcement> protections = PersistentMap.empty();
+    PersistentMap<String, Boolean> optedOutOfMoves = PersistentMap.empty();
 
     /** The set of namespaces whose first lists have not arrived. The empty name stands for all. */
     PersistentMap<String, String> halfRead = PersistentMap.empty();
@@ -118,6 +119,7 @@ final class ViewParts {
         reports = before.reports;
         facts = before.facts;
         protections = before.protections;
+        optedOutOfMoves = before.optedOutOfMoves;
         halfRead = before.halfRead;
         time = before.time;
         meter = before.meter;
@@ -270,6 +272,11 @@ final class ViewParts {
                             enforcement.isPresent()
                                     ? protections.with(namespace, enforcement.get())
                                     : protections.without(namespace);
+            case Change.MovesOptOutPut(String namespace, boolean optsOut) ->
+                    optedOutOfMoves =
+                            optsOut
+                                    ? optedOutOfMoves.with(namespace, true)
+                                    : optedOutOfMoves.without(namespace);
             case Change.ListedPut(var more) -> listed = listed.plus(more);
             case Change.DriverPut(String name, boolean attachRequired) ->
                     attachingDrivers =

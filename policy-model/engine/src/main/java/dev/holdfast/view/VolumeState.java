@@ -34,6 +34,11 @@ public record VolumeState(
         String storageClass,
         VolumeRetention retention,
         long created) {
+    /**
+     * The attribute with the CSI handle, where a command needs it and it is not the volume's name.
+     */
+    public static final String HANDLE = "volumeHandle";
+
     /** Stands between the storage system's name for a volume and the name of that system. */
     private static final String OF_SYSTEM = " of ";
 
@@ -164,6 +169,11 @@ public record VolumeState(
     public static String plainName(String name) {
         int end = name.lastIndexOf(OF_SYSTEM);
         return end < 0 ? name : name.substring(0, end);
+    }
+
+    /** Returns what its storage system calls it. */
+    public String nameInStorage() {
+        return attributes.getOrDefault(HANDLE, plainName(name));
     }
 
     /** Whether Kubernetes knows the volume, and not only its storage system. */

@@ -247,7 +247,7 @@ public final class PodPlaces {
      * name. Nodes with a lower score are not checked, which saves most of the work in a large
      * cluster.
      */
-    List<NodeState> bestPossible(Predicate<NodeState> test) {
+    public List<NodeState> bestPossible(Predicate<NodeState> test) {
         List<OfNode> best = new ArrayList<>();
         for (OfNode one : nodes.stream().sorted(byScore().reversed()).toList()) {
             if (!best.isEmpty() && byScore().compare(one, best.getFirst()) < 0) {

@@ -132,7 +132,8 @@ public record RemoteCause(Kind kind, String subject, Optional<Obstacle> obstacle
                     "no node was known to have a current copy of each of its volumes";
             case OBSTACLE -> obstacle.orElseThrow().message();
             case STORAGE_DOWN -> "its storage system is down";
-            case SIBLINGS -> "the pod would be closer to its other replicas";
+            case SIBLINGS ->
+                    "the pod would be in the zone or on the node of another pod of its workload";
             case POLICY -> "its policy does not prefer that node to the present one";
             case NOT_CHOSEN ->
                     "kube-scheduler found no free capacity there or preferred another node, or the copy was not yet current";

@@ -38,7 +38,7 @@ final class NodeRemovalTest {
         assertThat(Reason.withFixes(List.of(removal("db-2").refusal())))
                 .startsWith(
                         "HF4012: c1 is kept for ns/db-2: once the autoscaler has deleted the node, ns/p would not survive the loss of 1 zone")
-                .contains("markForAutoscalers", "holdfast.dev/may-go-until");
+                .contains("keep the node", "holdfast.dev/may-go-until");
     }
 
     @Test

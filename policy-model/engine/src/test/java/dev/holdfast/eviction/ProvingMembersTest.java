@@ -95,7 +95,7 @@ final class ProvingMembersTest extends SixNodes {
     private static Durability resyncing(
             Durability.Writes writes, boolean primary, Durability.Query query) {
         return new Durability(
-                true, Optional.empty(), Optional.empty(), writes, primary, Set.of(), query);
+                true, Optional.empty(), Optional.empty(), writes, primary, Set.of(), query, true);
     }
 
     private void describeAsResyncing(Durability.Query query) {
@@ -112,7 +112,8 @@ final class ProvingMembersTest extends SixNodes {
                                 none.needs(),
                                 Map.of(),
                                 Set.of(),
-                                new AcceptedRisks(Set.of(), Set.of(), Set.of(), trusted, Map.of()),
+                                new AcceptedRisks(
+                                        Set.of(), Set.of(), Set.of(), trusted, Map.of(), Set.of()),
                                 Set.of(),
                                 new DiskFacts(members, Set.of(), Set.of(), Map.of(), Set.of()))));
     }

@@ -147,4 +147,27 @@ final class KnownInitializerTest {
         assertThat(verdict).containsExactly(NodeFilter.ALLOWED);
         assertThat(RefusingPolicies.exist(cluster.view(), cluster.pod("canary-d"))).isFalse();
     }
+
+    private void prepare(String name, Optional<String> node) {
+        cluster.claim(name, Map.of(), Optional.empty())
+                .pod(
+                        name + "-job",
+                        node,
+                        Map.of("app", "rook-ceph-osd-prepare", "rook_cluster", "ns"),
+                        List.of(name))
+                .change(
+                        name + "-job",
+                        pod -> pod.owner = Optional.of(new PodState.Owner("Job", name)));
+    }
+
+    @Test
+    void theJobsThatPrepareOsdsTogetherStayApart() {
+        policy("{matchLabels: {app: rook-ceph-osd}}", THREE);
+        prepare("set-0", Optional.of("a1"));
+        prepare("set-1", Optional.of("b1"));
+        prepare("set-2", Optional.empty());
+
+        assertThat(allowed(cluster, "set-2-job")).containsExactly("c1");
+        assertThat(cluster.members("p").members()).isEmpty();
+    }
 }

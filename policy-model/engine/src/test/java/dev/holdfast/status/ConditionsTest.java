@@ -89,13 +89,12 @@ class ConditionsTest {
     }
 
     @Test
-    void memberWhoseOnlyDiskIsGoneIsToldWhatToDelete() {
+    void memberWhoseOnlyDiskIsGoneGetsTheCommandThatChecksFirst() {
         SmallCluster cluster = cluster(THREE).db("db-0@a1", "db-1@b1", "db-2").local("db-2", "c1");
         cluster.put(new Change.NodeGone("c1"));
 
         assertThat(conditions(cluster))
                 .contains(
-                        "DataLost: all data of pod db-2 was on c1, which no longer exists. Delete"
-                                + " PVC data-db-2 and then the pod, so that it starts empty");
+                        "DataLost: all data of pod db-2 was on c1, which no longer exists. To replace PVC data-db-2 by an empty one, once the other members are known to have its data: holdfast move ns/db-2");
     }
 }

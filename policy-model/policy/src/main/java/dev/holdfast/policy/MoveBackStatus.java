@@ -8,7 +8,8 @@ import java.util.Optional;
         "The members that Holdfast evicted to move them to safer nodes, because `spec.moveBack` is"
                 + " set.")
 public record MoveBackStatus(
-        @Doc("The moves of the last hour, oldest first. The latest move is always listed.")
+        @Doc(
+                        "The moves of the last day, oldest first, up to 120. The latest move is always listed.")
                 @Schema.Size(max = MoveBack.MOST_PER_HOUR)
                 List<MoveStatus> moves,
         @Doc(

@@ -89,7 +89,7 @@ public record PolicySpec(
         @Doc(
                         "Set `moveBack: {}` to let Holdfast evict members, one at a time, if a new"
                                 + " node would improve a failing goal, for example after a zone"
-                                + " outage. Needs `Enforce`. Off by default.")
+                                + " outage. Needs `Enforce`. A generated policy has it by default.")
                 Optional<MoveBack> moveBack) {
 
     private static final String UNLIMITED = "Unlimited";

@@ -112,7 +112,9 @@ public final class WellKnown {
     public static final String DRAINED_UNTIL = "holdfast.dev/drained-until";
 
     /**
-     * On a StatefulSet or a pod, with the value {@code true}: its generated policy has moveBack.
+     * On a workload or a namespace. With {@code false}, its generated policy has no moveBack. With
+     * {@code true} on a workload, members move without the cautions of a move that nobody asked
+     * for.
      */
     public static final String MOVE_BACK = "holdfast.dev/move-back";
 

@@ -93,16 +93,6 @@ public final class Playground {
                         "deployment/holdfast",
                         "kube-scheduler=" + scheduler)
                 .orThrow();
-        cluster.client()
-                .configMaps()
-                .inNamespace("holdfast")
-                .withName("holdfast")
-                .accept(map ->
-                        map.getData()
-                                .replaceAll((_, text) ->
-                                        text.replace(
-                                                "\nadmission:",
-                                                "\nadmission:\n  refuseDescheduling: true")));
         List<LocalPod> instances = cluster.runDeployment("holdfast", "holdfast", program);
         cluster.kubectl("create", "serviceaccount", "viewer").orThrow();
         cluster.kubectl(

@@ -47,7 +47,7 @@ public record AdmissionConfig(
         Optional<HookUrl> url,
         Optional<Path> caBundle,
         @Schema.Size(max = Configuration.UNBOUNDED) List<Operator> operators,
-        @Schema.Default("false") boolean refuseDescheduling,
+        @Schema.Default("true") boolean refuseDescheduling,
         Optional<Path> schedulerConfig) {
     /** The default name of the Service. Certificates have it also where no webhooks are served. */
     public static final String SERVICE_NAME = "holdfast";

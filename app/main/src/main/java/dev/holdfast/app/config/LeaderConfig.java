@@ -33,7 +33,7 @@ public record LeaderConfig(
         Placeholders placeholders,
         Optional<String> deployment,
         @Schema.Default("true") boolean keepApart,
-        @Schema.Default("false") boolean markForAutoscalers,
+        @Schema.Default("true") boolean markForAutoscalers,
         @Schema.Size(max = 16) @Schema.Distinct List<String> zones) {
     public LeaderConfig {
         zones = List.copyOf(zones);

@@ -37,6 +37,7 @@ import dev.holdfast.controller.webhook.PolicyCoverage;
 import dev.holdfast.controller.webhook.WebhookConfigurations;
 import dev.holdfast.controller.webhook.WebhookProbe;
 import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.format.PresetResources;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Clock;
@@ -153,6 +154,7 @@ record LeaderTasks(
         return List.of(
                 MovesBack.of(
                         client,
+                        watchedResources(),
                         statuses.moves(),
                         policyEvents(),
                         checks.watched(),
@@ -221,8 +223,7 @@ record LeaderTasks(
                 client,
                 Presets::builtIn,
                 wanted.zones(),
-                (kind, namespace) ->
-                        cluster.objects().current(WatchedResources.resource(kind), namespace),
+                watchedResources(),
                 new GenerationEvents(client, InstanceName.NAME, Clock.systemUTC()),
                 mayWrite,
                 registry,
@@ -249,6 +250,11 @@ record LeaderTasks(
         AutoscalerHints hints = AutoscalerHints.of(client, wanted.markForAutoscalers(), mayWrite);
         ControllerMetrics.register(hints, registry);
         return List.of(hints);
+    }
+
+    private PresetResources watchedResources() {
+        return (kind, namespace) ->
+                cluster.objects().current(WatchedResources.resource(kind), namespace);
     }
 
     private String namespace() {

@@ -159,7 +159,7 @@ record WebhookSetup(
                         address,
                         hooks.failurePolicy() == FailurePolicy.Fail,
                         !hooks.schedulerName().isEmpty(),
-                        storage.stream().flatMap(profile -> profile.pods().stream()).toList(),
+                        storage.stream().filter(profile -> profile.pods().isPresent()).toList(),
                         hooks.operatorUsers(),
                         Optional.of(
                                 new WebhookSettings.FirstPods(

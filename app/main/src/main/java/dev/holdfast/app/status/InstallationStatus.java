@@ -35,6 +35,7 @@ public final class InstallationStatus {
     private final Optional<InstallationFacts> facts;
     private final List<Check> checks;
     private final Optional<MoveRuns> moves;
+    private final Optional<DatabaseCounts> databases;
 
     /** How many instances are ready, and how many the Deployment wants. */
     record Instances(int ready, int wanted) {}
@@ -44,7 +45,7 @@ public final class InstallationStatus {
             Optional<Instances> instances,
             Optional<InstallationFacts> facts,
             List<Check> checks) {
-        this(namespace, instances, facts, checks, Optional.empty());
+        this(namespace, instances, facts, checks, Optional.empty(), Optional.empty());
     }
 
     private InstallationStatus(
@@ -52,8 +53,10 @@ public final class InstallationStatus {
             Optional<Instances> instances,
             Optional<InstallationFacts> facts,
             List<Check> checks,
-            Optional<MoveRuns> moves) {
+            Optional<MoveRuns> moves,
+            Optional<DatabaseCounts> databases) {
         this.moves = moves;
+        this.databases = databases;
         this.namespace = namespace;
         this.instances = instances;
         this.facts = facts;
@@ -82,7 +85,18 @@ public final class InstallationStatus {
                                                 .flatMap(_ -> LabelsCheck.read(holdfast.client()))
                                                 .stream())
                                 .toList());
-        return MoveRuns.read(holdfast).map(runs -> confirmed.with(runs, now)).orElse(confirmed);
+        InstallationStatus whole =
+                MoveRuns.read(holdfast).map(runs -> confirmed.with(runs, now)).orElse(confirmed);
+        // Without a leader, the statuses of the policies are out of date.
+        return own.facts
+                .flatMap(_ -> DatabaseCounts.read(holdfast.client()))
+                .map(whole::with)
+                .orElse(whole);
+    }
+
+    InstallationStatus with(DatabaseCounts counts) {
+        return new InstallationStatus(
+                namespace, instances, facts, checks, moves, Optional.of(counts));
     }
 
     /** Returns this status with the runs of the CronJob that restarts pods. */
@@ -92,7 +106,8 @@ public final class InstallationStatus {
                 instances,
                 facts,
                 Stream.concat(checks.stream(), Stream.of(runs.check(now))).toList(),
-                Optional.of(runs));
+                Optional.of(runs),
+                databases);
     }
 
     /**
@@ -280,7 +295,8 @@ public final class InstallationStatus {
 
     /** The answer for people. */
     public Lines lines() {
-        return new InstallationText(namespace, version(), result(), checks, facts, moves).lines();
+        return new InstallationText(namespace, version(), result(), checks, facts, moves, databases)
+                .lines();
     }
 
     /** The answer for programs. An empty optional is left out. */
@@ -292,7 +308,8 @@ public final class InstallationStatus {
             Optional<String> checkedAt,
             List<CheckJson> checks,
             Optional<List<InstallationFacts.Namespaces>> namespaces,
-            Optional<InstallationFacts.Remote> remotePods) {}
+            Optional<InstallationFacts.Remote> remotePods,
+            Optional<DatabaseCounts> databases) {}
 
     record CheckJson(
             String name,
@@ -321,6 +338,7 @@ public final class InstallationStatus {
                                         check.toDo().map(ToDo::commands).orElse(List.of())))
                         .toList(),
                 facts.map(InstallationFacts::namespaces),
-                facts.flatMap(InstallationFacts::remote));
+                facts.flatMap(InstallationFacts::remote),
+                databases);
     }
 }

@@ -18,7 +18,8 @@ record InstallationText(
         Result result,
         List<Check> checks,
         Optional<InstallationFacts> facts,
-        Optional<MoveRuns> moves) {
+        Optional<MoveRuns> moves,
+        Optional<DatabaseCounts> databases) {
     Lines lines() {
         String subject =
                 "Holdfast%s in the namespace %s"
@@ -32,6 +33,7 @@ record InstallationText(
                                     case UNKNOWN -> "It is unknown whether " + subject + " works.";
                                 },
                                 result);
+        databases.ifPresent(counts -> addDatabases(lines, counts));
         lines.gap()
                 .verdicts(
                         List.of("CHECK", "RESULT", "FOUND"),
@@ -64,6 +66,22 @@ record InstallationText(
             case FAIL -> "fault";
             case UNKNOWN -> "unknown";
         };
+    }
+
+    private static void addDatabases(Lines lines, DatabaseCounts counts) {
+        lines.add(
+                "",
+                "Databases with a policy: %d. Stopped: %d. At risk: %d."
+                        .formatted(
+                                counts.count(), counts.stopped().size(), counts.atRisk().size()));
+        if (!counts.stopped().isEmpty()) {
+            lines.verdict(
+                    "Stopped: " + some(counts.stopped(), counts.stopped().size()) + ".",
+                    Result.FAIL);
+        }
+        if (!counts.stopped().isEmpty() || !counts.atRisk().isEmpty()) {
+            lines.add("", "See why:").command("kubectl get dpp -A");
+        }
     }
 
     private static void addNamespaces(Lines lines, List<InstallationFacts.Namespaces> groups) {

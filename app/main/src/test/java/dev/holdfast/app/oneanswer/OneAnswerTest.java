@@ -272,12 +272,21 @@ final class OneAnswerTest {
         assertThat(check.budgets())
                 .extracting(BudgetHold::kind)
                 .containsExactly(BudgetHold.Kind.SPENT);
-        assertThat(List.of(check.verdict(), plan(held, List.of("a1"), List.of()).evictions().orElseThrow().result())).containsOnly(Result.HOLD);
-// A wave is for now, so the node has none yet.
-assertThat(waves.blocked()).singleElement().matches(node -> node.blocker().passes(), "may go later");
-}
+        assertThat(
+                        List.of(
+                                check.verdict(),
+                                plan(held, List.of("a1"), List.of())
+                                        .evictions()
+                                        .orElseThrow()
+                                        .result()))
+                .containsOnly(Result.HOLD);
+        // A wave is for now, so the node has none yet.
+        assertThat(waves.blocked())
+                .singleElement()
+                .matches(node -> node.blocker().passes(), "may go later");
+    }
 
-@Test
+    @Test
     void theDrainOfANodeWithoutPodsOrCopiesIsAYesWhateverFailsElsewhere() {
         forAllClusters((cluster, seen) -> {
             Questions questions =

@@ -93,7 +93,16 @@ final class Harm extends AssertionError {
          * When a change has ended on a healthy cluster with free capacity, each enforced goal that
          * held before still holds. A scale-down that the user asked for is exempt.
          */
-        KEEPS_GOALS
+        KEEPS_GOALS,
+        /**
+         * When the cluster has been whole for a while, no enforced database misses a goal that a
+         * permitted move would meet.
+         */
+        RETURNS_TO_SAFETY,
+        /** The moves that nobody asked for come to an end. */
+        MOVES_END,
+        /** None of them takes a read, a write or the primary with it. */
+        MOVES_KEEP_QUORUM
     }
 
     final Promise promise;

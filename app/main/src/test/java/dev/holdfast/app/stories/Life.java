@@ -152,6 +152,10 @@ final class Life {
         settleAndCheck(Optional.of(new Laws(world, random)));
     }
 
+    void returnToSafety() throws IOException {
+        new ReturnToSafety(world, log).check();
+    }
+
     private void settleAndCheck(Optional<Laws> laws) throws IOException, Unanswerable {
         world.settle();
         world.findFacts();
@@ -585,7 +589,7 @@ final class Life {
                 answer.roles().stream()
                         .flatMap(role -> role.advice().goals().stream())
                         .flatMap(goal -> goal.suggestions().stream())
-                        .filter(one -> !one.commands().isEmpty())
+                        .filter(one -> !typable(one).isEmpty())
                         .toList();
         if (all.isEmpty()) {
             return;
@@ -595,7 +599,7 @@ final class Life {
         boolean waiting = world.pods().stream().anyMatch(PodState::isPending);
         Set<KnownFault> excuses =
                 world.storage.map(disks -> disks.faultsOf(advice)).orElse(Set.of());
-        for (String command : advice.commands()) {
+        for (String command : typable(advice)) {
             log.add("  $ " + command);
             type(command.split(" ", -1), advice);
         }
@@ -644,6 +648,13 @@ final class Life {
                                 before.get(goal),
                                 after,
                                 advice.text()));
+    }
+
+    /** The model of Longhorn cannot change an existing volume's data locality. */
+    private static List<String> typable(Suggestion advice) {
+        return advice.commands().stream()
+                .filter(command -> !command.startsWith("kubectl patch volumes.longhorn.io"))
+                .toList();
     }
 
     /** The leader raises the factor, and kube-scheduler starts a pod that waits. */

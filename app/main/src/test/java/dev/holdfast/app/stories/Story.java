@@ -329,6 +329,8 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
         life.take(new Step(Kind.HEAL_ALL, 0));
         if (!setting.disks().areEndangered()) {
             life.emptyFullestNode();
+            life.take(new Step(Kind.HEAL_ALL, 0));
+            life.returnToSafety();
         }
     }
 

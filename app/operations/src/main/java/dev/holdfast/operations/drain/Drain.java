@@ -79,10 +79,11 @@ final class Drain {
      */
     void run() throws CommandFailed {
         context.marks().survey();
+        List<String> leftPods;
         try {
             Questions first = resume();
             DrainForecast.tell(context, first, remaining, earlyWarnings);
-            waves(first);
+            leftPods = new LeftPods(waves(first), start).lines();
             record(List.of(), List.of());
             ParallelRequests.each(selected, context.marks()::clear);
             context.journal().write(history.kept(selected));
@@ -94,6 +95,7 @@ final class Drain {
             throw e;
         }
         context.memory().lines().forEach(line -> progress.say(Event.note, List.of(), line));
+        leftPods.forEach(line -> progress.say(Event.note, List.of(), line));
         List<String> foreign = context.marks().cordonedByOthers();
         progress.say(
                 Event.done,
@@ -209,8 +211,10 @@ final class Drain {
                         VolumeBaseline.during(first.situation().view(), wave, options.replaces()));
     }
 
-    /** Takes one wave after the other, until no node remains. */
-    private void waves(Questions first) throws CommandFailed {
+    /**
+     * Takes one wave after the other, until no node remains, and returns the state after the last.
+     */
+    private Questions waves(Questions first) throws CommandFailed {
         Questions state = first;
         BlockedNodes blocked = new BlockedNodes(context, selected, remaining);
         while (true) {
@@ -223,7 +227,7 @@ final class Drain {
                         view, selected.stream().filter(name -> !remaining.contains(name)).toList());
             }
             if (remaining.isEmpty()) {
-                return;
+                return state;
             }
             NextWave next = NextWave.of(context, state, List.copyOf(remaining));
             blocked.observe(next);

@@ -79,7 +79,7 @@ final class UnusedDisks {
                             system,
                             hosts.namespace(),
                             Map.of(node, List.of(disk)),
-                            hosts.toAddDiskAnew());
+                            hosts.commands());
             warn(node, "%s of %s. To do: %s".formatted(remedy.cause(), node, remedy.text()));
         }
         if (wiped.isEmpty()

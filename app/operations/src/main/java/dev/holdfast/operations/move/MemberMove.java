@@ -13,6 +13,9 @@ import dev.holdfast.operations.TrustedDatabases;
 import dev.holdfast.operations.move.MemberApi.Notes;
 import dev.holdfast.operations.move.MemberApi.Pod;
 import dev.holdfast.reason.HoldfastCommand;
+import dev.holdfast.reason.ShellCommand;
+import dev.holdfast.replica.FollowingCopy;
+import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import java.time.Duration;
@@ -34,6 +37,9 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class MemberMove {
     /** How long a DataReport may take to name the new leader after the member has stopped. */
     private static final Duration MAX_REPORT_WAIT = Duration.ofSeconds(45);
+
+    /** Each look at the copies lists the cluster. */
+    private static final Duration COPY_POLL = Duration.ofSeconds(5);
 
     private static final String AGAIN = "Run the same command again to go on.";
 
@@ -60,8 +66,47 @@ public final class MemberMove {
         environment.review(cluster, decide(cluster, begun).go());
     }
 
-    /** Moves the member, and returns its node once it is Ready. */
+    /**
+     * Moves the member, and returns its node once it is Ready and the copies that follow it are
+     * there.
+     */
     public String run() throws CommandFailed, Unanswerable {
+        String node = move();
+        List<String> claims = awaitedCopies(node);
+        if (!claims.isEmpty()) {
+            steps.say()
+                    .accept(
+                            "Waiting until the copy of PVC %s has followed to %s."
+                                    .formatted(Wording.names(claims), node));
+            if (!steps.waiting().every(COPY_POLL, () -> awaitedCopies(node).isEmpty())) {
+                throw new CommandFailed(
+                        ExitCode.UNAVAILABLE,
+                        "--timeout is over. %s runs on %s, and its storage system is still copying its data there. This shows when that is done: %s"
+                                .formatted(
+                                        member.name(),
+                                        node,
+                                        ShellCommand.of(
+                                                "holdfast",
+                                                "locality",
+                                                "-n",
+                                                member.name().namespace())));
+            }
+        }
+        return node;
+    }
+
+    /**
+     * Returns the member's claims whose volumes get a copy on its node, and have no current one
+     * there yet.
+     */
+    private List<String> awaitedCopies(String node) throws CommandFailed {
+        ClusterView view = environment.read().situation().view();
+        return Optional.ofNullable(view.pod(member.name().namespace(), name()))
+                .map(pod -> FollowingCopy.awaitedOn(view, pod, node))
+                .orElse(List.of());
+    }
+
+    private String move() throws CommandFailed, Unanswerable {
         Notes notes = member.notes().orElse(Notes.NONE);
         Optional<MoveProgress> begun = notes.progress();
         if (begun.isPresent()) {

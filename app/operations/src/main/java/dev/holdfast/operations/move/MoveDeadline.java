@@ -45,6 +45,15 @@ public final class MoveDeadline {
      * is less.
      */
     boolean until(Duration most, Condition condition) throws CommandFailed {
+        return until(most, POLL, condition);
+    }
+
+    /** Waits for a condition that is costly to test. */
+    boolean every(Duration pause, Condition condition) throws CommandFailed {
+        return until(left, pause, condition);
+    }
+
+    private boolean until(Duration most, Duration pause, Condition condition) throws CommandFailed {
         Duration limit = most.compareTo(left) < 0 ? most : left;
         long start = nanos.getAsLong();
         try {
@@ -52,7 +61,7 @@ public final class MoveDeadline {
                 if (Duration.ofNanos(nanos.getAsLong() - start).compareTo(limit) >= 0) {
                     return false;
                 }
-                sleep.sleep(POLL);
+                sleep.sleep(pause);
             }
             return true;
         } catch (InterruptedException _) {

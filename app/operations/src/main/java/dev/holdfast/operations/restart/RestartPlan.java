@@ -16,6 +16,7 @@ import dev.holdfast.exit.ExitCode;
 import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.Printable;
+import dev.holdfast.presets.facts.RestartCautions;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ShellCommand;
 import dev.holdfast.replica.HostData;
@@ -91,9 +92,17 @@ public record RestartPlan(
         return of(cluster, choice, absence, missed, /* unattended= */ true);
     }
 
+    /** Returns the {@link RestartCautions} about a pod that is to go to its copies. */
+    static List<String> cautions(Situation cluster, PodState pod, MissedRestarts missed) {
+        ClusterView view = cluster.view();
+        return new RestartCautions(
+                        view, cluster.resources(), missed.unready(view), /* namesOthers= */ true)
+                .of(pod, node -> WayHome.mayGoTo(view, pod, node, cluster.now()));
+    }
+
     private static Optional<String> leftAlone(
             Situation cluster, PodState pod, MissedRestarts missed) {
-        return RestartCautions.of(cluster, pod, missed).stream()
+        return cautions(cluster, pod, missed).stream()
                 .findFirst()
                 .or(() ->
                         Optional.of(
@@ -152,8 +161,7 @@ public record RestartPlan(
                                                 to,
                                                 answer(cluster, one.pod(), check.apply(one.pod()))
                                                         .warnings(),
-                                                RestartCautions.of(
-                                                        cluster.situation(), one.pod(), missed))));
+                                                cautions(cluster.situation(), one.pod(), missed))));
             }
         }
         return new RestartPlan(steps, skipped, held && !unattended, unlisted);

@@ -177,7 +177,7 @@ public final class RestartsInTurn {
             return evict(
                     step,
                     () ->
-                            RestartCautions.of(seen.situation(), step.pod(), missed).stream()
+                            RestartPlan.cautions(seen.situation(), step.pod(), missed).stream()
                                     .findFirst());
         } catch (CommandFailed e) {
             missed.remove(step.pod());

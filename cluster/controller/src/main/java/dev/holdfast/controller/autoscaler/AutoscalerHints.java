@@ -1,5 +1,6 @@
 package dev.holdfast.controller.autoscaler;
 
+import dev.holdfast.autoscaling.KarpenterSpread;
 import dev.holdfast.autoscaling.RoomBesideCopies;
 import dev.holdfast.controller.Reconciler;
 import dev.holdfast.controller.room.ApiServerPods;
@@ -8,6 +9,7 @@ import dev.holdfast.guard.PodsByNode;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.AutoscalerHint;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -33,6 +35,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -93,6 +96,7 @@ public final class AutoscalerHints extends Reconciler {
 
     private final Pods pods;
     private final PodsByNode podsByNode;
+    private final Predicate<String> drifted;
     private final boolean enabled;
 
     private final InstantSource clock;
@@ -106,7 +110,9 @@ public final class AutoscalerHints extends Reconciler {
     /** The keys among them with a pod that could not be written. */
     private final Set<String> retried = new HashSet<>();
 
-    /** The keys with a pod whose hints depend on the room of other nodes. */
+    /**
+     * The keys with a pod whose hints depend on what no watch tells: room on other nodes, or drift.
+     */
     private final Set<String> rechecked = new HashSet<>();
 
     private final Map<String, Integer> counts = new ConcurrentHashMap<>();
@@ -116,6 +122,7 @@ public final class AutoscalerHints extends Reconciler {
     AutoscalerHints(
             Pods pods,
             PodsByNode podsByNode,
+            Predicate<String> drifted,
             boolean enabled,
             BooleanSupplier leads,
             LongSupplier nanos,
@@ -123,6 +130,7 @@ public final class AutoscalerHints extends Reconciler {
         super("write the hints for autoscalers", GAP, leads, nanos);
         this.pods = pods;
         this.podsByNode = new RecentLists(podsByNode, nanos);
+        this.drifted = drifted;
         this.enabled = enabled;
         this.clock = clock;
     }
@@ -138,6 +146,7 @@ public final class AutoscalerHints extends Reconciler {
         return new AutoscalerHints(
                 new HintedPods(client),
                 new ApiServerPods(client),
+                new DriftedNodes(client, System::nanoTime),
                 enabled,
                 leads,
                 System::nanoTime,
@@ -299,7 +308,19 @@ public final class AutoscalerHints extends Reconciler {
                             rechecked.add(key);
                             return podsByNode.on(node);
                         };
-                update(pod, HintNeed.of(view, pod, listed, clock.instant()), pass, damping);
+                Predicate<NodeState> hasDrifted =
+                        node -> {
+                            if (!KarpenterSpread.manages(node)) {
+                                return false;
+                            }
+                            rechecked.add(key);
+                            return drifted.test(node.name());
+                        };
+                update(
+                        pod,
+                        HintNeed.of(view, pod, listed, hasDrifted, clock.instant()),
+                        pass,
+                        damping);
                 if (RoomBesideCopies.needsCopy(view, pod)) {
                     rechecked.add(key);
                 }

@@ -1,5 +1,6 @@
 package dev.holdfast.controller.autoscaler;
 
+import dev.holdfast.autoscaling.KarpenterSpread;
 import dev.holdfast.autoscaling.NodeRemoval;
 import dev.holdfast.autoscaling.RoomBesideCopies;
 import dev.holdfast.controller.report.PolicyReports;
@@ -21,15 +22,19 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Which hints a pod is to have, if it has an enforced policy or the locality {@code Required}. */
 enum HintNeed {
-    /** It may not be evicted now, or that is unknown. */
+    /**
+     * It may not be evicted now, that is unknown, or nothing else keeps Karpenter from packing it.
+     */
     NEEDED,
     /**
      * It may be evicted once there is a new node, or its database needs that node to keep its
-     * goals. Karpenter starts a node before it evicts, but never for a pod with its annotation.
+     * goals. Karpenter goes by the pod's spread constraints. It starts a node if they need one, but
+     * never for a pod with its annotation.
      */
     UNTIL_NEW_NODE,
     /** It may be evicted. */
@@ -50,7 +55,16 @@ enum HintNeed {
         };
     }
 
-    static HintNeed of(ClusterView view, PodState pod, PodsByNode pods, Instant now)
+    /**
+     * @param hasDrifted tests whether Karpenter must replace a node, which a hint would prevent for
+     *     ever
+     */
+    static HintNeed of(
+            ClusterView view,
+            PodState pod,
+            PodsByNode pods,
+            Predicate<NodeState> hasDrifted,
+            Instant now)
             throws IOException {
         @Nullable NodeState node = pod.node().map(view::node).orElse(null);
         boolean guarded = !Eviction.enforcing(view, pod).isEmpty();
@@ -72,10 +86,13 @@ enum HintNeed {
             return Eviction.mayMoveToNewNode(view, pod, node, now) ? UNTIL_NEW_NODE : NEEDED;
         }
         @Nullable NodeRemoval removal = NodeRemoval.of(view, pod, now).orElse(null);
-        return removal == null
-                        || removal.targets().size() > MAX_LISTED_NODES
-                        || pods.haveRoomFor(removal)
-                ? FREE
+        if (removal == null
+                || removal.targets().size() > MAX_LISTED_NODES
+                || pods.haveRoomFor(removal)) {
+            return FREE;
+        }
+        return KarpenterSpread.isLackedBy(view, pod) && !hasDrifted.test(node)
+                ? NEEDED
                 : UNTIL_NEW_NODE;
     }
 

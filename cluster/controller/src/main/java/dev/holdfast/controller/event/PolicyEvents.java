@@ -51,6 +51,19 @@ public final class PolicyEvents {
                 atRisk ? Duration.ZERO : SAFE_AGAIN);
     }
 
+    /**
+     * Writes that some trouble has begun, or has ended; false when it was not written. As with
+     * risks, only the end may have to wait.
+     */
+    public boolean recordTrouble(
+            String namespace, String name, boolean begun, String reason, String note) {
+        return writer.write(
+                namespace + "/" + name,
+                () -> reference(client, namespace, name),
+                new EventWriter.Text(begun ? "Warning" : "Normal", reason, "Judge", note),
+                begun ? Duration.ZERO : SAFE_AGAIN);
+    }
+
     /** Writes that a member was evicted to move it, or that this gained nothing; false if not. */
     public boolean recordMove(String namespace, String name, boolean missed, String note) {
         return writer.write(

@@ -28,6 +28,9 @@ final class Fingerprint {
         return Stream.<Stream<?>>of(
                         Stream.of(
                                 view.protection(namespace),
+                                List.of(
+                                        view.optsOutOfMoves(namespace),
+                                        view.facts(namespace).accepted().unmoved()),
                                 Math.min(view.nodeCount(), ENOUGH_NODES)),
                         generated.stream()
                                 .limit(1)

@@ -94,7 +94,7 @@ public final class GeneratedPolicies extends Reconciler {
         this.meters = new GenerationMeters(registry);
         this.dependencies =
                 new NamespacePolicies.Dependencies(
-                        new PolicyStore(client), events, meters::count, mayWrite, nanos);
+                        new PolicyStore(client), watched, events, meters::count, mayWrite, nanos);
         this.nanos = nanos;
     }
 

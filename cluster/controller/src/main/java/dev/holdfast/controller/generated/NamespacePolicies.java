@@ -6,6 +6,7 @@ import dev.holdfast.kube.ApiErrors;
 import dev.holdfast.kube.ApiFailure;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.PolicySpec.Enforcement;
+import dev.holdfast.presets.facts.MoveWish;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.generate.GeneratedPolicy;
 import dev.holdfast.presets.generate.Generation;
@@ -71,6 +72,7 @@ final class NamespacePolicies {
     /** What all namespaces share. */
     record Dependencies(
             PolicyStore store,
+            PresetResources watched,
             GenerationEvents events,
             Consumer<Write> counter,
             BooleanSupplier mayWrite,
@@ -160,7 +162,7 @@ final class NamespacePolicies {
             recordedWarnings = warnings;
             return new Result(
                     requeueAfter,
-                    generation.leftOut().size(),
+                    (int) generation.leftOut().stream().filter(left -> !left.single()).count(),
                     failing,
                     notEnforced,
                     uncovered(),
@@ -331,12 +333,12 @@ final class NamespacePolicies {
             try {
                 if (!releasedPolicies.containsAll(userPolicies)
                         && dependencies.mayWrite.getAsBoolean()) {
-                    for (String name : dependencies.store.release(namespace)) {
+                    for (String name : dependencies.store.release(namespace, this::asksForMoves)) {
                         dependencies.events.normal(
                                 namespace,
                                 name,
                                 "PolicyTakenOver",
-                                "Somebody edited or applied this policy, so Holdfast does not change it any more. Delete it to get a generated one again.");
+                                "Somebody edited or applied this policy, so Holdfast does not change it any more, and restarts members only if it has moveBack. Delete it to get a generated one again.");
                     }
                 }
                 releasedPolicies = userPolicies;
@@ -348,6 +350,17 @@ final class NamespacePolicies {
                                 e.getMessage());
                 requeueWithin(e.getCode() == HttpURLConnection.HTTP_CONFLICT ? SHORT_RETRY : RETRY);
             }
+        }
+
+        private boolean asksForMoves(DataPlacementPolicy policy) {
+            return MoveWish.of(
+                            view,
+                            dependencies.watched,
+                            namespace,
+                            view.pods(namespace, policy.spec().selector()).stream()
+                                    .filter(PolicyMembers::counts)
+                                    .toList())
+                    == MoveWish.ASKED;
         }
 
         private void warn(String policy, String reason, String note) {

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +31,9 @@ final class PolicyStore {
     private static final String API = Kinds.POLICY.apiVersion();
 
     /** A typo in a preset must not be stored as nothing. */
-    private static final String OPTIONS = "?fieldManager=holdfast&fieldValidation=Strict";
+    private static final String MANAGER = "holdfast";
+
+    private static final String OPTIONS = "?fieldManager=" + MANAGER + "&fieldValidation=Strict";
 
     private static final Duration LONGEST_RESTORE = Duration.ofHours(4);
 
@@ -99,9 +102,12 @@ final class PolicyStore {
 
     /**
      * Removes the leader's label and annotations from the policies that users have taken over, and
-     * returns their names.
+     * returns their names. The default {@code moveBack} goes too: in a person's policy it would
+     * restart primaries.
+     *
+     * @param asksForMoves tests whether the workloads of a policy ask for moves themselves
      */
-    List<String> release(String namespace) {
+    List<String> release(String namespace, Predicate<DataPlacementPolicy> asksForMoves) {
         Map<Object, Object> list = get(path(namespace) + "?labelSelector=" + WellKnown.GENERATED);
         if (!(list.get("items") instanceof List<?> items)) {
             return List.of();
@@ -116,6 +122,10 @@ final class PolicyStore {
                     && !GeneratedMetadata.isInManifest(metadata)) {
                 open(metadata, "labels").remove(WellKnown.GENERATED);
                 GeneratedMetadata.ANNOTATIONS.forEach(open(metadata, "annotations")::remove);
+                if (!GeneratedMetadata.hasWrittenMoveBack(metadata, MANAGER)
+                        && !asksForMoves.test(policy)) {
+                    open(object, "spec").remove("moveBack");
+                }
                 send("PUT", path(policy) + OPTIONS, object);
                 released.add(policy.name());
             }

@@ -1,6 +1,7 @@
 package dev.holdfast.controller.metrics;
 
 import dev.holdfast.controller.LeaderTask;
+import dev.holdfast.controller.status.Availability;
 import dev.holdfast.eviction.members.AcceptedPauses;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.PolicyStatus;
@@ -18,11 +19,12 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Seven series for each policy: what it is, and what its status says. Only the leader has them,
+ * Eight series for each policy: what it is, and what its status says. Only the leader has them,
  * from its first judgement of the policy until the policy is gone. They are made for each scrape,
  * because a meter of Micrometer keeps most of a kilobyte.
  *
@@ -80,9 +82,19 @@ public final class DatabaseGauges implements LeaderTask, MultiCollector {
                                                         null))),
                         state(
                                 "at_risk",
-                                "1 while a goal of the policy fails",
+                                "1 while a goal of the policy fails, and its database exists",
                                 rows,
-                                row -> is(row.status, Result.FAIL)),
+                                row -> is(row.status, Result.FAIL) && !hasNoMembers(row.status)),
+                        state(
+                                "single",
+                                "1 while only goals of single pods fail",
+                                rows,
+                                row ->
+                                        onlyFails(
+                                                view,
+                                                row.key,
+                                                row.status,
+                                                DatabaseGauges::isSingle)),
                         state(
                                 "risk_accepted",
                                 "1 while only goals of single pods fail whose downtime is accepted",
@@ -170,6 +182,24 @@ public final class DatabaseGauges implements LeaderTask, MultiCollector {
     }
 
     private static boolean isAccepted(ClusterView view, String key, PolicyStatus status) {
+        return onlyFails(
+                view,
+                key,
+                status,
+                (policy, role) -> AcceptedPauses.areAccepted(view, policy, role));
+    }
+
+    private static boolean isSingle(PolicyMembers policy, String role) {
+        return policy.policy().spec().roles().stream()
+                .anyMatch(its -> its.name().equals(role) && its.replication().factor() == 1);
+    }
+
+    /** Whether goals fail, and only those of the roles whose names pass a test. */
+    private static boolean onlyFails(
+            ClusterView view,
+            String key,
+            PolicyStatus status,
+            BiPredicate<PolicyMembers, String> test) {
         return is(status, Result.FAIL)
                 && view.policy(key)
                         .filter(policy ->
@@ -179,17 +209,20 @@ public final class DatabaseGauges implements LeaderTask, MultiCollector {
                                                         .flatMap(goal -> goal.now().stream())
                                                         .anyMatch(
                                                                 now -> now.result() == Result.FAIL))
-                                        .allMatch(role ->
-                                                AcceptedPauses.areAccepted(
-                                                        view, policy, role.name())))
+                                        .allMatch(role -> test.test(policy, role.name())))
                         .isPresent();
     }
 
+    static boolean hasNoMembers(PolicyStatus status) {
+        return Availability.in(status).equals(Optional.of(Availability.NoMembers));
+    }
+
     private static boolean isUnavailable(PolicyStatus status) {
-        return status.roles().stream()
-                .flatMap(role -> role.exposure().stream())
-                .flatMap(now -> Stream.concat(now.read().stream(), now.write().stream()))
-                .anyMatch(Result.FAIL::equals);
+        return !hasNoMembers(status)
+                && status.roles().stream()
+                        .flatMap(role -> role.exposure().stream())
+                        .flatMap(now -> Stream.concat(now.read().stream(), now.write().stream()))
+                        .anyMatch(Result.FAIL::equals);
     }
 
     /** Nothing is wrong with a policy whose namespace is not listed yet. */

@@ -147,6 +147,7 @@ public final class ServiceLevels implements LeaderTask, MultiCollector {
     private void judge(String policy) {
         Map<String, Map<String, Result>> found = new HashMap<>();
         judged.apply(policy)
+                .filter(status -> !DatabaseGauges.hasNoMembers(status))
                 .ifPresent(status ->
                         status.roles()
                                 .forEach(role -> {

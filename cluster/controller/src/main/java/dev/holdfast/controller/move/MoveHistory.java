@@ -23,6 +23,8 @@ record MoveHistory(MoveBackStatus status) {
     /** The pause after a move that gained nothing, times the number of such moves. */
     static final Duration BACK_OFF = Duration.ofMinutes(15);
 
+    static final Duration DAY = Duration.ofDays(1);
+
     private static final Duration HOUR = Duration.ofHours(1);
 
     /** The move whose result is not known yet. */
@@ -30,7 +32,7 @@ record MoveHistory(MoveBackStatus status) {
         return last().filter(move -> move.gained().isEmpty());
     }
 
-    private Optional<MoveStatus> last() {
+    Optional<MoveStatus> last() {
         return status.moves().isEmpty() ? Optional.empty() : Optional.of(status.moves().getLast());
     }
 
@@ -43,12 +45,15 @@ record MoveHistory(MoveBackStatus status) {
         }
     }
 
-    private List<MoveStatus> ofLastHour(Instant now) {
-        return status.moves().stream().filter(move -> time(move).isAfter(now.minus(HOUR))).toList();
+    List<MoveStatus> ofLast(Duration span, Instant now) {
+        return status.moves().stream().filter(move -> time(move).isAfter(now.minus(span))).toList();
     }
 
     MoveHistory begun(Move move, long generation, Instant now) {
-        List<MoveStatus> moves = new ArrayList<>(ofLastHour(now));
+        List<MoveStatus> moves = new ArrayList<>(ofLast(DAY, now));
+        if (moves.size() == MoveBack.MOST_PER_HOUR) {
+            moves.removeFirst();
+        }
         moves.add(
                 new MoveStatus(
                         move.pod().name(),
@@ -112,7 +117,7 @@ record MoveHistory(MoveBackStatus status) {
                 return until(MoveState.BackingOff, what, end, now);
             }
         }
-        List<MoveStatus> recent = ofLastHour(now);
+        List<MoveStatus> recent = ofLast(HOUR, now);
         if (recent.size() < wanted.maxPerHour()) {
             return Optional.empty();
         }
@@ -120,8 +125,7 @@ record MoveHistory(MoveBackStatus status) {
         return until(MoveState.HourlyLimit, "maxPerHour is " + wanted.maxPerHour(), end, now);
     }
 
-    private static Optional<MoveStep.Wait> until(
-            MoveState state, String why, Instant end, Instant now) {
+    static Optional<MoveStep.Wait> until(MoveState state, String why, Instant end, Instant now) {
         return Optional.of(
                 new MoveStep.Wait(
                         state,

@@ -6,6 +6,7 @@ import dev.holdfast.status.Wording;
 import dev.holdfast.view.PodState;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Asks the API server what the view cannot tell about a move that the engine allows. */
 record MoveProbes(MoveApi api, MoveRoom room) {
@@ -20,8 +21,10 @@ record MoveProbes(MoveApi api, MoveRoom room) {
     /**
      * Returns this move if the API server allows it, else that of another member, else why there is
      * none.
+     *
+     * @param isDue tests whether the view has nothing against another member's move
      */
-    MoveStep confirm(NextMove next, Move move, StableNodes nodes) {
+    MoveStep confirm(NextMove next, Move move, Predicate<Move> isDue) {
         if (api.drains(next.now())) {
             return new Wait(MoveState.WaitingForDrain, "holdfast drain runs", RETRY_DELAY);
         }
@@ -40,8 +43,7 @@ record MoveProbes(MoveApi api, MoveRoom room) {
         Move last = move;
         for (int tried = 1; first instanceof Wait && tried < MOST_MEMBERS; tried++) {
             next.passOver(last);
-            if (!(next.answer().orElse(null) instanceof Move other)
-                    || next.tooEarly(other, nodes).isPresent()) {
+            if (!(next.answer().orElse(null) instanceof Move other) || !isDue.test(other)) {
                 break;
             }
             if (of(next, other) instanceof MoveStep.Evict evict) {

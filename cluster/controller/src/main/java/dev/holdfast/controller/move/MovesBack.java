@@ -7,6 +7,7 @@ import dev.holdfast.controller.status.MoveNotes;
 import dev.holdfast.policy.MoveBack;
 import dev.holdfast.policy.MoveBackStatus;
 import dev.holdfast.policy.PolicyStatus;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Schedulers;
@@ -40,6 +41,7 @@ public final class MovesBack extends Reconciler {
     private final InstantSource clock;
 
     private final MoveRoom room;
+    private final DefaultMoves defaults;
     private final PolicyMoves.Shared shared;
     private final StableNodes nodes = new StableNodes();
     private final Map<String, PolicyMoves> policies = new HashMap<>();
@@ -51,6 +53,7 @@ public final class MovesBack extends Reconciler {
 
     MovesBack(
             MoveApi api,
+            PresetResources resources,
             MoveNotes notes,
             MoveEvents.Recorder recorder,
             MeterRegistry registry,
@@ -67,18 +70,21 @@ public final class MovesBack extends Reconciler {
         this.clock = clock;
 
         this.room = new MoveRoom(api);
-        this.shared = new PolicyMoves.Shared(api, room, nodes, events, metrics, mayWrite);
+        this.defaults = new DefaultMoves(resources);
+        this.shared = new PolicyMoves.Shared(api, room, defaults, nodes, events, metrics, mayWrite);
     }
 
     /**
      * Returns the task for a real API server. The caller closes the client.
      *
+     * @param resources has the Deployments that are watched
      * @param notes those of the task that writes the statuses
      * @param events for this task alone
      * @param mayWrite asked again just before each eviction
      */
     public static MovesBack of(
             KubernetesClient client,
+            PresetResources resources,
             MoveNotes notes,
             PolicyEvents events,
             Supplier<Schedulers> schedulers,
@@ -86,6 +92,7 @@ public final class MovesBack extends Reconciler {
             MeterRegistry registry) {
         return new MovesBack(
                 new ApiServerMoves(client),
+                resources,
                 notes,
                 events::recordMove,
                 registry,
@@ -126,6 +133,7 @@ public final class MovesBack extends Reconciler {
     protected void reset() {
         room.clear();
         policies.keySet().forEach(notes::remove);
+        policies.keySet().forEach(defaults::forget);
         policies.clear();
         metrics.clear();
     }
@@ -158,6 +166,7 @@ public final class MovesBack extends Reconciler {
             policies.remove(key);
             notes.remove(key);
             room.release(key);
+            defaults.forget(key);
             metrics.forget(key);
             return Optional.empty();
         }
@@ -170,9 +179,10 @@ public final class MovesBack extends Reconciler {
         PolicyMoves moves =
                 policies.computeIfAbsent(key, _ -> new PolicyMoves(shared, written, now));
         MoveBack wanted = members.policy().spec().moveBack().orElseThrow();
-        NextMove next = new NextMove(view, members, wanted, schedulers.get(), now);
+        NextMove next = new NextMove(view, members, wanted, schedulers.get(), defaults, now);
         Wait wait = moves.step(next, stored.get());
         asked = moves.hasAsked();
+        defaults.note(next, new MoveHistory(moves.history()));
         notes.put(
                 key,
                 new MoveNotes.Note(

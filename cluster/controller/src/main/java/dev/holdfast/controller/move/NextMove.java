@@ -13,6 +13,7 @@ import dev.holdfast.move.check.MoveDecision;
 import dev.holdfast.policy.MoveBack;
 import dev.holdfast.policy.MoveBackStatus.MoveStatus;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.presets.facts.MoveWish;
 import dev.holdfast.reason.HoldfastCommand;
 import dev.holdfast.status.Survival;
 import dev.holdfast.status.Wording;
@@ -25,8 +26,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -53,7 +56,10 @@ final class NextMove {
     private final MoveBack wanted;
     private final Instant now;
     private final Moves moves;
+    private final DefaultMoves defaults;
+    private final MoveWish wish;
     private final Set<String> passedOver = new HashSet<>();
+    private final Map<Set<String>, Optional<MoveAnswer>> answers = new HashMap<>();
     private @Nullable NodeFit room;
 
     NextMove(
@@ -61,7 +67,10 @@ final class NextMove {
             PolicyMembers policy,
             MoveBack wanted,
             Schedulers schedulers,
+            DefaultMoves defaults,
             Instant now) {
+        this.defaults = defaults;
+        this.wish = defaults.wish(view, policy);
         this.view = view.at(now);
         this.policy = policy;
         this.wanted = wanted;
@@ -93,6 +102,10 @@ final class NextMove {
 
     Instant now() {
         return now;
+    }
+
+    MoveWish wish() {
+        return wish;
     }
 
     /** The worst result of all goals. */
@@ -148,7 +161,30 @@ final class NextMove {
 
     /** The engine's next move of a member that was not {@link #passOver passed over}. */
     Optional<MoveAnswer> answer() {
-        return moves.next(passedOver);
+        return answers.computeIfAbsent(Set.copyOf(passedOver), moves::next);
+    }
+
+    /**
+     * Returns what keeps one member from a move that nobody asked for. Another member may still
+     * move.
+     */
+    Optional<Wait> hold(Move move, MoveHistory history) {
+        if (wish == MoveWish.ASKED) {
+            return Optional.empty();
+        }
+        PodState pod = move.pod();
+        return defaults.caution(view, move)
+                .map(why ->
+                        new Wait(
+                                MoveState.NeedsPerson,
+                                "%s would be safer on %s, but is not restarted: %s. To move it yourself: %s"
+                                        .formatted(
+                                                pod.name(),
+                                                Wording.names(move.to()),
+                                                why,
+                                                HoldfastCommand.move(pod.namespace(), pod.name())),
+                                MoveProbes.RETRY_DELAY.multipliedBy(4)))
+                .or(() -> defaults.limit(this, history, move));
     }
 
     void passOver(Move move) {

@@ -3,7 +3,6 @@ package dev.holdfast.controller.move;
 import dev.holdfast.controller.move.MoveStep.Evict;
 import dev.holdfast.controller.move.MoveStep.Wait;
 import dev.holdfast.move.Move;
-import dev.holdfast.move.MoveAnswer;
 import dev.holdfast.move.StayReason;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.MoveBackStatus;
@@ -11,6 +10,8 @@ import dev.holdfast.policy.MoveBackStatus.MoveStatus;
 import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.policy.PolicyStatus.Condition;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.presets.facts.MoveWish;
 import dev.holdfast.view.PodState;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -36,10 +37,15 @@ final class PolicyMoves {
 
     private final MoveApi api;
     private final MoveRoom room;
+    private final DefaultMoves defaults;
     private final StableNodes nodes;
     private final MoveEvents events;
     private final MoveMetrics metrics;
     private final BooleanSupplier mayWrite;
+
+    /** By then a new leader has seen the open moves of all policies. */
+    private final Instant knowsOthersAt;
+
     private MoveHistory history;
 
     /** The open move, while this leader has still to evict its pod. */
@@ -60,6 +66,7 @@ final class PolicyMoves {
     record Shared(
             MoveApi api,
             MoveRoom room,
+            DefaultMoves defaults,
             StableNodes nodes,
             MoveEvents events,
             MoveMetrics metrics,
@@ -71,7 +78,9 @@ final class PolicyMoves {
     PolicyMoves(Shared shared, MoveBackStatus stored, Instant now) {
         this.api = shared.api;
         this.room = shared.room;
+        this.defaults = shared.defaults;
         this.nodes = shared.nodes;
+        this.knowsOthersAt = now.plus(IN_DOUBT);
         this.events = shared.events;
         this.metrics = shared.metrics;
         this.mayWrite = shared.mayWrite;
@@ -201,6 +210,11 @@ final class PolicyMoves {
             return new Wait(
                     MoveState.NotEnforced, "members are moved only under enforcement: Enforce");
         }
+        if (next.wish() == MoveWish.REFUSED) {
+            return new Wait(
+                    MoveState.OptedOut,
+                    "the database or its namespace opts out with " + WellKnown.MOVE_BACK);
+        }
         Result result = next.result();
         MoveHistory counted = past;
         if (result == Result.HOLD || past.isBefore(policy.generation())) {
@@ -219,21 +233,41 @@ final class PolicyMoves {
         if (lag.isPresent()) {
             return lag.get();
         }
-        Optional<MoveAnswer> answer = next.answer();
-        if (answer.isEmpty()) {
-            return new Wait(
-                    MoveState.NoGain, "no member makes the database safer on a node that is Ready");
-        }
         MoveHistory limits = counted;
-        return switch (answer.get()) {
-            case StayReason stay -> next.of(stay);
-            case Move move ->
-                    limits.limit(next.wanted(), next.now())
-                            .or(() -> notInEffect(stored, policy))
-                            .or(() -> next.tooEarly(move, nodes))
-                            .map(MoveStep.class::cast)
-                            .orElseGet(() -> confirm(next, move));
-        };
+        Optional<Wait> held = Optional.empty();
+        while (next.answer().orElse(null) instanceof Move move) {
+            Optional<Wait> hold = next.hold(move, limits);
+            if (hold.isEmpty()) {
+                return limits.limit(next.wanted(), next.now())
+                        .or(() -> notInEffect(stored, policy))
+                        .or(() -> next.tooEarly(move, nodes))
+                        .or(() -> turn(next, limits))
+                        .map(MoveStep.class::cast)
+                        .orElseGet(() -> confirm(next, move, limits));
+            }
+            held = held.or(() -> hold);
+            next.passOver(move);
+        }
+        return held.or(() -> next.answer().map(StayReason.class::cast).map(next::of))
+                .orElseGet(() ->
+                        new Wait(
+                                MoveState.NoGain,
+                                "no member makes the database safer on a node that is Ready"));
+    }
+
+    /** Returns the wait of a move that nobody asked for, until it is its policy's turn. */
+    private Optional<Wait> turn(NextMove next, MoveHistory past) {
+        if (next.wish() == MoveWish.ASKED) {
+            return Optional.empty();
+        }
+        if (next.now().isBefore(knowsOthersAt) || next.view().awaitsFacts(next.policy())) {
+            return Optional.of(
+                    new Wait(
+                            MoveState.WaitingForTurn,
+                            "Holdfast is still reading the databases",
+                            MoveProbes.RETRY_DELAY));
+        }
+        return defaults.turn(next, past);
     }
 
     /**
@@ -262,7 +296,7 @@ final class PolicyMoves {
         return Optional.empty();
     }
 
-    private MoveStep confirm(NextMove next, Move move) {
+    private MoveStep confirm(NextMove next, Move move, MoveHistory past) {
         Instant now = next.now();
         if (cachedRefusal != null && now.isBefore(refusalExpiresAt)) {
             return new Wait(
@@ -279,7 +313,15 @@ final class PolicyMoves {
         }
         asked = true;
         try {
-            MoveStep step = new MoveProbes(api, room).confirm(next, move, nodes);
+            MoveStep step =
+                    new MoveProbes(api, room)
+                            .confirm(
+                                    next,
+                                    move,
+                                    other ->
+                                            next.hold(other, past)
+                                                    .or(() -> next.tooEarly(other, nodes))
+                                                    .isEmpty());
             return step instanceof Wait wait ? cacheRefusal(wait, now) : step;
         } catch (KubernetesClientException e) {
             return cacheRefusal(failed(next.policy().policy(), e), now);

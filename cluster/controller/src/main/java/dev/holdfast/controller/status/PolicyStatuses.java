@@ -70,6 +70,7 @@ public final class PolicyStatuses extends Reconciler {
     private final InstantSource clock;
 
     private final RiskEvents risks;
+    private final List<LastingEvents> troubles;
     private final ScaleUps scaleUps = new ScaleUps();
     private final MoveNotes moves = new MoveNotes();
     private final Map<String, StoredStatus> known = new ConcurrentHashMap<>();
@@ -120,12 +121,17 @@ public final class PolicyStatuses extends Reconciler {
             Optional<Function<String, WebhookCoverage.State>> coverage,
             Supplier<Schedulers> schedulers,
             RiskEvents.Recorder events,
+            LastingEvents.Recorder troubleEvents,
             BooleanSupplier leads,
             LongSupplier nanos,
             InstantSource clock) {
         super("write the status", GAP, leads, nanos);
         this.objects = objects;
         this.risks = new RiskEvents(events, nanos);
+        this.troubles =
+                Stream.of(LastingEvents.Kind.values())
+                        .map(kind -> new LastingEvents(kind, troubleEvents, nanos))
+                        .toList();
         this.refused = refused;
         this.coverage = coverage;
         this.schedulers = schedulers;
@@ -155,6 +161,7 @@ public final class PolicyStatuses extends Reconciler {
                 coverage,
                 schedulers,
                 events::recordRisk,
+                events::recordTrouble,
                 leads,
                 System::nanoTime,
                 InstantSource.system());
@@ -224,6 +231,7 @@ public final class PolicyStatuses extends Reconciler {
         judged.clear();
         newlyJudged.clear();
         risks.clear();
+        troubles.forEach(LastingEvents::clear);
         listing.clear();
         lastReadiness.clear();
         moves.clear();
@@ -255,6 +263,7 @@ public final class PolicyStatuses extends Reconciler {
 
     @Override
     protected void afterRound() {
+        troubles.forEach(LastingEvents::flush);
         risks.flush();
     }
 
@@ -278,6 +287,7 @@ public final class PolicyStatuses extends Reconciler {
             judged.remove(key);
             newlyJudged.add(key);
             risks.forget(key);
+            troubles.forEach(events -> events.forget(key));
             listing.remove(key);
             lastReadiness.remove(key);
             moves.stored(key, Optional.empty());
@@ -314,6 +324,9 @@ public final class PolicyStatuses extends Reconciler {
             judged.put(key, forAlerts);
             newlyJudged.add(key);
             risks.judged(key, before, forAlerts);
+            for (LastingEvents events : troubles) {
+                events.judged(key, before, forAlerts);
+            }
             Optional<Duration> wait = writeIfChanged(id, policy, before, found);
             moves.stored(key, Optional.ofNullable(known.get(key)).map(StoredStatus::status));
             // No event tells that a report turns stale.

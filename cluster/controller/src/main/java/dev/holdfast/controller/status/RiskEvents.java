@@ -155,7 +155,7 @@ final class RiskEvents {
                 .allMatch(role -> role.exposure().flatMap(Exposure::read).isEmpty());
     }
 
-    private static String note(PolicyStatus status) {
+    static String note(PolicyStatus status) {
         return status.conditions().stream()
                 .filter(condition -> QUOTED_CONDITIONS.contains(condition.type()))
                 .map(Condition::message)

@@ -1,5 +1,6 @@
 package dev.holdfast.controller.status;
 
+import dev.holdfast.autoscaling.KarpenterSpread;
 import dev.holdfast.controller.report.PolicyReports;
 import dev.holdfast.controller.routing.WantedRoutes;
 import dev.holdfast.eviction.scaledown.LeftClaims;
@@ -16,6 +17,7 @@ import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.PolicyStatus.RoleStatus;
 import dev.holdfast.policy.check.PolicyFinding;
 import dev.holdfast.policy.check.PolicyValidator;
+import dev.holdfast.reason.HoldfastCommand;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.Severity;
 import dev.holdfast.replica.FormerMembers;
@@ -38,6 +40,7 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseNeed;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.ReportState;
+import dev.holdfast.view.StatefulSetState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -68,6 +71,11 @@ final class StatusAssessment {
 
     /** Type of the condition that the answer does without something that presets read. */
     static final String UNREAD = "ResourcesUnread";
+
+    /**
+     * Type of the condition that {@code holdfast move} holds a member of an ordered StatefulSet.
+     */
+    static final String MOVE_HOLDS = "HeldByMove";
 
     private static final int MOST_COMMANDS = 3;
     private static final int MOST_UNKNOWN = 64;
@@ -154,9 +162,14 @@ final class StatusAssessment {
                         .distinct()
                         .toList();
         String whatToDo = "";
+        Optional<String> unfinished = unfinishedMove(members);
+        unfinished.ifPresent(
+                text -> conditions.add(MOVE_HOLDS, Status.True, "ClaimsAreDeleted", text));
         Optional<StoppedDatabase> stopped = StoppedDatabase.of(view, members);
         if (stopped.isPresent()) {
             why = stopped.get().text();
+        } else if (unfinished.isPresent()) {
+            why = unfinished.get() + ". Meanwhile: " + why;
         } else if (!holds.isEmpty()) {
             conditions.add(HELD, Status.True, "WaitsForNode", String.join(". ", holds));
             // First, because the column of kubectl is cut.
@@ -165,6 +178,8 @@ final class StatusAssessment {
             whatToDo = whatToDo(judged, reports, counts);
         }
         addSafe(state, why + whatToDo, conditions);
+        Availability.of(view, members, roles, before).addTo(conditions);
+        addHints(members, conditions);
         addHeld(members, conditions);
         Wording.formerMembers(FormerMembers.claims(view, members))
                 .ifPresent(clause ->
@@ -203,6 +218,37 @@ final class StatusAssessment {
                 conditions.all(),
                 newMembers,
                 Optional.empty());
+    }
+
+    /**
+     * Says which member of an ordered StatefulSet is parked. Only a move does that, and may have
+     * crashed.
+     */
+    private Optional<String> unfinishedMove(PolicyMembers members) {
+        return members.members().stream()
+                .filter(pod ->
+                        pod.isParked()
+                                && StatefulSetState.of(view, pod)
+                                        .filter(set -> !set.parallel())
+                                        .isPresent())
+                .findFirst()
+                .map(pod ->
+                        "holdfast move holds %s, and its StatefulSet recreates no pod after it. If that command no longer runs, run it again: %s"
+                                .formatted(
+                                        pod.name(),
+                                        HoldfastCommand.move(pod.namespace(), pod.name())));
+    }
+
+    private void addHints(PolicyMembers members, Conditions conditions) {
+        List<String> names = KarpenterSpread.membersWithout(view, members);
+        if (!names.isEmpty()) {
+            conditions.add(
+                    "SpreadConstraintsMissing",
+                    Status.True,
+                    "OlderThanPolicy",
+                    "Karpenter could pack these members, because they have no topologySpreadConstraints: %s. While the database needs such a member's node, Holdfast gives the member the hint do-not-disrupt. A restart adds the constraints, and ends the hint"
+                            .formatted(Wording.names(names)));
+        }
     }
 
     /** How long it takes until a report of a policy turns stale or fresh by time alone. */

@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.admissionregistration.v1.MatchCondition;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookBuilder;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -50,7 +51,10 @@ record DisruptionEntries(WebhookEntries entries) {
                     + hasCondition("DisruptionTarget")
                     + ")";
 
-    List<ValidatingWebhook> of(CoveredPolicies policies) {
+    /**
+     * @param drivers the CSI drivers that enforced members use
+     */
+    List<ValidatingWebhook> of(CoveredPolicies policies, Set<String> drivers) {
         List<ValidatingWebhook> all = new ArrayList<>();
         Set<String> enforced = policies.enforcedNamespaces();
         if (!enforced.isEmpty()) {
@@ -61,8 +65,13 @@ record DisruptionEntries(WebhookEntries entries) {
             all.add(enforcing(statefulSets(), enforced));
             all.add(enforcing(parking("parking"), enforced));
             if (!entries.settings().storage().isEmpty()) {
-                all.add(storage());
+                all.add(storage(drivers));
             }
+        }
+        Set<String> written = policies.namespaces(policy -> !policy.generated());
+        if (!written.isEmpty()) {
+            all.add(scaleUps("scale-ups", "scales", "statefulsets/scale", written));
+            all.add(scaleUps("scale-ups-by-update", "statefulsets", "statefulsets", written));
         }
         Set<String> warned = policies.warnedNamespaces(_ -> true);
         if (!warned.isEmpty()) {
@@ -120,20 +129,28 @@ record DisruptionEntries(WebhookEntries entries) {
                 .withTimeoutSeconds(EVICTION_TIMEOUT_SECONDS);
     }
 
-    /** Evictions of pods that serve copies of volumes, and of no other pod beside them. */
-    private ValidatingWebhook storage() {
+    /**
+     * Evictions of pods that serve copies of volumes, and of no other pod beside them. The entry
+     * fails open unless an enforced member has such a volume.
+     */
+    private ValidatingWebhook storage(Set<String> drivers) {
+        boolean used = false;
         Set<String> namespaces = new TreeSet<>();
         List<String> serves = new ArrayList<>();
-        for (StorageProfile.Pods pods : entries.settings().storage()) {
+        for (StorageProfile profile : entries.settings().storage()) {
+            StorageProfile.Pods pods = profile.pods().orElseThrow();
+            used |= !Collections.disjoint(drivers, profile.drivers());
             namespaces.add(pods.namespace());
             serves.add(
                     "request.namespace == %s && request.name.startsWith(%s)"
                             .formatted(Cel.text(pods.namespace()), Cel.text(pods.prefix())));
         }
-        return enforcing(
+        ValidatingWebhookBuilder entry =
                 evictions("storage-evictions")
-                        .withMatchConditions(condition("serves-copies", Cel.anyOf(serves))),
-                namespaces);
+                        .withMatchConditions(condition("serves-copies", Cel.anyOf(serves)));
+        return used
+                ? enforcing(entry, namespaces)
+                : entry.withNamespaceSelector(WebhookSelectors.namespaces(namespaces)).build();
     }
 
     /**
@@ -204,6 +221,31 @@ record DisruptionEntries(WebhookEntries entries) {
     private static String hasCondition(String type) {
         return "has(oldObject.status.conditions) && oldObject.status.conditions.exists(c, c.type == '%s' && c.status == 'True')"
                 .formatted(type);
+    }
+
+    /**
+     * An entry that only warns, and fails open. A generated policy follows a scale-up, and needs
+     * none.
+     */
+    private ValidatingWebhook scaleUps(
+            String name, String hook, String resource, Set<String> namespaces) {
+        return updates(name, hook, resource)
+                .withTimeoutSeconds(FirstPodEntries.TIMEOUT_SECONDS)
+                .withNamespaceSelector(WebhookSelectors.namespaces(namespaces))
+                .withMatchConditions(
+                        condition(
+                                "more-replicas",
+                                "%1$s > %2$s && %2$s > 0%3$s"
+                                        .formatted(
+                                                replicas("object"),
+                                                replicas("oldObject"),
+                                                resource.endsWith("/scale")
+                                                        ? ""
+                                                        : " && "
+                                                                + start("object")
+                                                                + " <= "
+                                                                + start("oldObject"))))
+                .build();
     }
 
     /** A Scale has no labels of its StatefulSet either. */

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The webhook entries for the creation of pods that a policy selects. */
 record PodEntries(WebhookEntries entries) {
@@ -77,15 +78,15 @@ record PodEntries(WebhookEntries entries) {
      */
     Optional<MutatingWebhook> forKnownInitializers(CoveredPolicies policies) {
         Set<String> namespaces = policies.namespaces(PodEntries::takesKnownInitializers);
-        KnownInitializer job = KnownInitializer.CLOUD_NATIVE_PG_JOB;
         String known =
-                "(%s) && %s && %s in l && %s in l || %s"
+                "(%s) && %s && (%s) || %s"
                         .formatted(
                                 FirstPodEntries.ownedBy(List.of("Job")),
                                 FirstPodEntries.hasClaim(),
-                                Cel.text(job.databaseKey()),
-                                Cel.text(job.ownLabel().getKey()),
-                                Cel.selects(KnownInitializer.CANARIES));
+                                KnownInitializer.JOBS.stream()
+                                        .map(job -> Cel.selects(job.selector()))
+                                        .collect(Collectors.joining(" || ")),
+                                Cel.selects(KnownInitializer.CANARY.selector()));
         return namespaces.isEmpty()
                 ? Optional.empty()
                 : Optional.of(

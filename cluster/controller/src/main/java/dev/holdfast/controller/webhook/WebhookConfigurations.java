@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,6 +56,7 @@ public final class WebhookConfigurations implements LeaderTask {
     private final Supplier<Optional<WebhookAccess>> access;
     private final LongSupplier nanos;
     private final PolicyCoverage coverage;
+    private final EnforcedDrivers drivers;
     private volatile Optional<String> readBack = Optional.empty();
 
     /** What all entries had after the last reconcile; empty if that failed. */
@@ -93,6 +95,11 @@ public final class WebhookConfigurations implements LeaderTask {
         this.nanos = nanos;
         this.notBefore = nanos.getAsLong();
         this.coverage = new PolicyCoverage(objects, settings, nanos);
+        this.drivers =
+                new EnforcedDrivers(
+                        settings.storage().stream()
+                                .flatMap(profile -> profile.drivers().stream())
+                                .collect(Collectors.toSet()));
     }
 
     /**
@@ -144,6 +151,9 @@ public final class WebhookConfigurations implements LeaderTask {
     public void changed(Changed change) {
         Set<String> namespaces = new HashSet<>(change.objects());
         namespaces.addAll(change.workloads());
+        if (drivers.add(change.now(), namespaces)) {
+            last = Optional.empty();
+        }
         namespaces.removeIf(namespace ->
                 readable(change.before(), namespace).equals(readable(change.now(), namespace)));
         if (!namespaces.isEmpty()) {
@@ -198,6 +208,7 @@ public final class WebhookConfigurations implements LeaderTask {
         }
         long begun = nanos.getAsLong();
         Reconcile reconcile = new Reconcile(now.get());
+        drivers.recount(view);
         reconcile.run(readable(view));
         readAt = nanos.getAsLong();
         quietAt = readAt;
@@ -267,7 +278,7 @@ public final class WebhookConfigurations implements LeaderTask {
         }
 
         private void run(List<DataPlacementPolicy> wanted) {
-            Webhooks webhooks = new Webhooks(settings, access, wanted);
+            Webhooks webhooks = new Webhooks(settings, access, wanted, drivers.used());
             // Holdfast and its kube-scheduler are one pod, so one user.
             boolean known =
                     attempt("the entries for bindings", WebhookConfigurations.this::learnUser);

@@ -14,7 +14,7 @@ import java.util.Set;
  * @param failClosed whether pods of policies with {@code Enforce} are not created while no instance
  *     answers
  * @param ownScheduler whether members are sent to the kube-scheduler that Holdfast brings along
- * @param storage pods that serve copies of volumes, and that a drain evicts
+ * @param storage the storage systems whose pods serve copies of volumes, and are evicted in a drain
  * @param operators the users that are operators of all policies
  * @param firstPods absent where the first pods of a database do not wait for its policy
  * @param locality absent where no pod without a policy is placed
@@ -24,7 +24,7 @@ public record WebhookSettings(
         Address address,
         boolean failClosed,
         boolean ownScheduler,
-        List<StorageProfile.Pods> storage,
+        List<StorageProfile> storage,
         Set<String> operators,
         Optional<FirstPods> firstPods,
         Optional<LocalityNamespaces> locality) {

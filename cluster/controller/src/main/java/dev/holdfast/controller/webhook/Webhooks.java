@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhook;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The desired {@code webhooks} list of a webhook configuration, computed from the policies. In this
@@ -15,14 +16,22 @@ final class Webhooks {
     private final WebhookEntries entries;
     private final CoveredPolicies policies;
 
-    Webhooks(WebhookSettings settings, WebhookAccess access, List<DataPlacementPolicy> policies) {
+    /** The CSI drivers that enforced members use. */
+    private final Set<String> drivers;
+
+    Webhooks(
+            WebhookSettings settings,
+            WebhookAccess access,
+            List<DataPlacementPolicy> policies,
+            Set<String> drivers) {
+        this.drivers = drivers;
         this.entries = new WebhookEntries(settings, access);
         this.policies = CoveredPolicies.of(policies, settings);
     }
 
     List<ValidatingWebhook> validating() {
         List<ValidatingWebhook> all = new ArrayList<>(List.of(forPolicies()));
-        all.addAll(new DisruptionEntries(entries).of(policies));
+        all.addAll(new DisruptionEntries(entries).of(policies, drivers));
         return all;
     }
 

@@ -10,10 +10,12 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.pod.PodTrait;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,6 +31,7 @@ final class AutoscalerHintsTest implements AutoscalerHints.Pods {
     private static final String THREE = "replication: {factor: 3}\n    volume: {copies: 0}";
 
     private final Set<String> marked = new TreeSet<>();
+    private final Set<String> drifted = new HashSet<>();
     private long nanos;
     private int writes;
     private int calls;
@@ -48,7 +51,13 @@ final class AutoscalerHintsTest implements AutoscalerHints.Pods {
 
     private AutoscalerHints leader(boolean enabled) {
         return new AutoscalerHints(
-                this, _ -> List.of(), enabled, () -> true, () -> nanos, this::now);
+                this,
+                _ -> List.of(),
+                drifted::contains,
+                enabled,
+                () -> true,
+                () -> nanos,
+                this::now);
     }
 
     private Instant now() {
@@ -286,5 +295,36 @@ final class AutoscalerHintsTest implements AutoscalerHints.Pods {
         assertThat(marked).hasSizeBetween(1, 4 * AutoscalerHints.BATCH_SIZE);
         run(10);
         assertThat(marked).hasSize(199);
+    }
+
+    private Set<AutoscalerHint> hintsOfLastInItsZone(String name) throws IOException {
+        apply(Scene.policyOf("Enforce", THREE + "\n    survive: [{lose: {zone: 1}}]"));
+        apply(new Change.NodeGone("spare-c"));
+        return HintNeed.of(
+                        view,
+                        Objects.requireNonNull(view.pod("db", name)),
+                        _ -> List.of(),
+                        node -> drifted.contains(node.name()),
+                        now())
+                .hints();
+    }
+
+    @Test
+    void karpenterGetsItsHintOnlyOnAMemberWithoutConstraintsWhoseNodeHasNotDrifted()
+            throws IOException {
+        change("db-2", pod -> pod.claims = List.of());
+        assertThat(hintsOfLastInItsZone("db-2")).containsOnly(AutoscalerHint.values());
+
+        drifted.add("n-c");
+        assertThat(hintsOfLastInItsZone("db-2")).containsOnly(AutoscalerHint.CLUSTER_AUTOSCALER);
+
+        drifted.clear();
+        change(
+                "db-2",
+                pod -> {
+                    pod.set(PodTrait.SPREAD_OVER_NODES, true);
+                    pod.set(PodTrait.SPREAD_OVER_DOMAINS, true);
+                });
+        assertThat(hintsOfLastInItsZone("db-2")).containsOnly(AutoscalerHint.CLUSTER_AUTOSCALER);
     }
 }

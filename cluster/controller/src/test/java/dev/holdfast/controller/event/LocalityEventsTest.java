@@ -66,7 +66,7 @@ final class LocalityEventsTest {
                 "missed Holdfast's webhook",
                 "scheduler volcano does not ask",
                 "on a1, the node is cordoned",
-                "closer to its other replicas",
+                "another pod of its workload",
                 "no node was known",
                 "kube-scheduler found no free capacity"
             })
@@ -75,7 +75,7 @@ final class LocalityEventsTest {
             case "missed" -> cluster.change("db-0", pod -> pod.scheduler = Schedulers.DEFAULT);
             case "scheduler" -> cluster.change("db-0", pod -> pod.scheduler = "volcano");
             case "on" -> cluster.change(NodeState::cordoned, "a1");
-            case "closer" -> cluster.db("db-1@a1");
+            case "another" -> cluster.db("db-1@a1");
             case "no" -> cluster.copy("db-0", "a1", Copy.State.Unknown);
             default -> {}
         }

@@ -7,12 +7,14 @@ import dev.holdfast.controller.status.MoveNotes;
 import dev.holdfast.controller.status.MoveNotes.Note;
 import dev.holdfast.placement.NodeFilter;
 import dev.holdfast.placement.Placement;
+import dev.holdfast.policy.GeneratedState;
 import dev.holdfast.policy.MoveBackStatus;
 import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.policy.PolicyStatus.Condition;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.document.DecodedPolicy;
 import dev.holdfast.policy.document.PolicyDecoder;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.status.Survival;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
@@ -60,6 +62,7 @@ final class Story implements MoveApi {
 
     SimpleMeterRegistry registry = new SimpleMeterRegistry();
     ClusterView view = ClusterView.EMPTY;
+    String name = "db";
     long seconds;
     Schedulers schedulers = Schedulers.of("");
     int requests;
@@ -95,6 +98,7 @@ final class Story implements MoveApi {
     private MovesBack started() {
         return new MovesBack(
                 this,
+                PresetResources.NONE,
                 notes,
                 (_, _, missed, note) -> events.add((missed ? "missed: " : "") + note),
                 registry,
@@ -131,16 +135,36 @@ final class Story implements MoveApi {
         String text =
                 """
                 {apiVersion: holdfast.dev/v1alpha1, kind: DataPlacementPolicy,
-                 metadata: {name: db, namespace: db, generation: %d},
+                 metadata: {name: %s, namespace: db, generation: %d},
                  spec: {%s, selector: {matchLabels: {app: db}}, roles: [{%s}]}}
                 """
-                        .formatted(++generation, spec, role);
+                        .formatted(name, ++generation, spec, role);
         DecodedPolicy decoded = PolicyDecoder.decode(new YAMLMapper().readValue(text, Map.class));
         put(new Change.PolicyPut(((DecodedPolicy.Ok) decoded).policy()));
     }
 
+    /** Makes the policy one that the leader has generated. */
+    void generated() {
+        put(
+                new Change.PolicyPut(
+                        members()
+                                .policy()
+                                .withGeneratedState(
+                                        new GeneratedState(
+                                                "etcd",
+                                                "",
+                                                List.of(),
+                                                Optional.empty(),
+                                                List.of(),
+                                                List.of()))));
+    }
+
+    void edit(String name, Consumer<PodState.Fields> change) {
+        put(new Change.PodPut(requireNonNull(view.pod("db", name)).with(change)));
+    }
+
     PolicyMembers members() {
-        return requireNonNull(view.policy("db", "db"));
+        return requireNonNull(view.policy("db", name));
     }
 
     /** A member whose volume every node can attach. */

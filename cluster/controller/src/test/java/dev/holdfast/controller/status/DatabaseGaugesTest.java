@@ -8,6 +8,7 @@ import dev.holdfast.controller.metrics.Scrape;
 import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.view.Change;
+import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseFacts;
 import dev.holdfast.view.DiskFacts;
@@ -52,7 +53,7 @@ final class DatabaseGaugesTest extends StatusScene {
         assertThat(statesOf(withUnready(SAFE, "db-0"))).containsExactly("at_risk");
         assertThat(statesOf(withUnready(last, "db-1"))).containsExactly("at_risk", "unavailable");
         assertThat(statesOf(SAFE)).isEmpty();
-        assertThat(Scrape.of(gauges)).hasSize(7);
+        assertThat(Scrape.of(gauges)).hasSize(8);
     }
 
     @Test
@@ -69,7 +70,7 @@ final class DatabaseGaugesTest extends StatusScene {
                 .singleElement()
                 .asString()
                 .contains("enforcement=\"Enforce\",generated=\"true\"");
-        assertThat(Scrape.of(gauges)).hasSize(7);
+        assertThat(Scrape.of(gauges)).hasSize(8);
     }
 
     @Test
@@ -129,7 +130,8 @@ final class DatabaseGaugesTest extends StatusScene {
                                         Set.of(),
                                         Set.of(),
                                         Map.of(),
-                                        Map.of()),
+                                        Map.of(),
+                                        Set.of()),
                                 Set.of(),
                                 DiskFacts.NONE));
         assertThat(statesOf(withUnready(SAFE, "db-0").apply(accepted))).containsExactly("at_risk");
@@ -140,8 +142,23 @@ final class DatabaseGaugesTest extends StatusScene {
                                 Scene.policyOf(
                                         "Warn",
                                         "replication: {factor: 1}\n    survive: [{lose: {node: 1}}]"));
-        assertThat(statesOf(single)).containsExactly("at_risk");
-        assertThat(statesOf(single.apply(accepted))).containsExactly("at_risk", "risk_accepted");
+        assertThat(statesOf(single)).containsExactly("at_risk", "single");
+        assertThat(statesOf(single.apply(accepted)))
+                .containsExactly("at_risk", "risk_accepted", "single");
+    }
+
+    @Test
+    void aDeletedDatabaseWhosePolicyAndClaimsRemainRaisesNoAlert() {
+        ClaimState left =
+                new ClaimState(
+                        "db",
+                        "data-db-0",
+                        Scene.member("db-0", Optional.empty()).labels(),
+                        Optional.of("disk"),
+                        Optional.empty(),
+                        false);
+
+        assertThat(statesOf(withMembers().apply(new Change.ClaimPut(left)))).isEmpty();
     }
 
     @Test

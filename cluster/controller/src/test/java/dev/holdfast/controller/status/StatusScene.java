@@ -48,10 +48,12 @@ abstract class StatusScene {
                     Optional.of(_ -> coverage.with(Optional.empty())),
                     () -> schedulers,
                     this::tell,
+                    (_, _, _, reason, note) -> this.troubles.add(reason + ": " + note),
                     () -> true,
                     () -> seconds.get() * 1_000_000_000,
                     () -> START.plusSeconds(seconds.get()).plus(jump));
     final List<String> events = new ArrayList<>();
+    final List<String> troubles = new ArrayList<>();
     boolean mayTell = true;
     ClusterView last = ClusterView.EMPTY;
 

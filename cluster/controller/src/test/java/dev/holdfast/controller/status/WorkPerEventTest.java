@@ -46,6 +46,7 @@ final class WorkPerEventTest {
                         Optional.of(_ -> WebhookCoverage.COVERED.with(Optional.empty())),
                         () -> Schedulers.of(""),
                         (_, _, _, _) -> true,
+                        (_, _, _, _, _) -> true,
                         () -> true,
                         () -> this.nanos,
                         () -> Instant.EPOCH);

@@ -54,7 +54,8 @@ final class GoldenWebhooksTest {
                         Optional.of(
                                 LocalityNamespaces.of(
                                         true, List.of(), List.of("holdfast", "longhorn-system"))));
-        Webhooks webhooks = new Webhooks(settings, WebhooksTest.ACCESS, policies);
+        Webhooks webhooks =
+                new Webhooks(settings, WebhooksTest.ACCESS, policies, Set.of(WebhooksTest.DRIVER));
         List<Object> entries = new ArrayList<>(webhooks.validating());
         entries.addAll(webhooks.forRoom("system:serviceaccount:holdfast:holdfast", List.of("a1")));
         webhooks.mutating("system:serviceaccount:holdfast:holdfast")

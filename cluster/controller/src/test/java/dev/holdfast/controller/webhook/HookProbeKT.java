@@ -51,7 +51,7 @@ final class HookProbeKT extends RunningLeader {
                         Optional.empty(),
                         Optional.empty());
         ConfigurationPart part =
-                new Webhooks(settings, new WebhookAccess(authority, KEY), List.of())
+                new Webhooks(settings, new WebhookAccess(authority, KEY), List.of(), Set.of())
                         .mutating("us")
                         .getFirst();
         ConfigurationObjects objects = new ConfigurationObjects(cluster.client(), System::nanoTime);

@@ -49,7 +49,8 @@ final class WebhookConfigurationsKT extends RunningLeader {
                                     Optional.empty(),
                                     Optional.empty()),
                             new WebhookAccess(authority, KEY),
-                            many);
+                            many,
+                            Set.of());
             MutatingWebhookConfiguration mutating = new MutatingWebhookConfiguration();
             mutating.setMetadata(new ObjectMetaBuilder().withName("trial").build());
             mutating.setWebhooks(webhooks.mutating("o'neil\n").getFirst().entries());
@@ -160,7 +161,8 @@ final class WebhookConfigurationsKT extends RunningLeader {
                                 Optional.empty(),
                                 Optional.empty()),
                         new WebhookAccess(authority + authority, KEY),
-                        greedy);
+                        greedy,
+                        Set.of());
         List<ConfigurationPart> parts = webhooks.mutating("us");
         String name = PODS + "-5";
 

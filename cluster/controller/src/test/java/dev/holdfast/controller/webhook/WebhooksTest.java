@@ -3,12 +3,13 @@ package dev.holdfast.controller.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.cluster.storage.StorageProfiles;
 import dev.holdfast.controller.webhook.WebhookSettings.Address;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.document.DecodedPolicy;
 import dev.holdfast.policy.document.PolicyDecoder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhook;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,19 +26,16 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 
 final class WebhooksTest {
     private static final YAMLMapper YAML = new YAMLMapper();
+    static final String DRIVER = "driver.longhorn.io";
     static final WebhookSettings SETTINGS =
             new WebhookSettings(
                     "holdfast",
                     new Address.OfService("holdfast", 443),
                     true,
                     true,
-                    List.of(
-                            new StorageProfile.Pods(
-                                    "longhorn-system",
-                                    "instance-manager-",
-                                    Optional.empty(),
-                                    Optional.empty(),
-                                    Optional.empty())),
+                    StorageProfiles.builtIn().stream()
+                            .filter(profile -> profile.drivers().contains(DRIVER))
+                            .toList(),
                     Set.of(),
                     Optional.empty(),
                     Optional.empty());
@@ -78,7 +76,7 @@ final class WebhooksTest {
     private static List<Map<String, Object>> mutating(
             WebhookSettings settings, String hook, DataPlacementPolicy... policies) {
         return sent(
-                new Webhooks(settings, ACCESS, List.of(policies))
+                new Webhooks(settings, ACCESS, List.of(policies), Set.of(DRIVER))
                                 .mutating("system:serviceaccount:holdfast:o'neil")
                                 .getFirst()
                                 .entries()
@@ -102,7 +100,8 @@ final class WebhooksTest {
     /** Without the first entry, which is for policies. */
     private static List<Map<String, Object>> disruptions(List<DataPlacementPolicy> policies) {
         return sent(
-                new Webhooks(SETTINGS, ACCESS, policies).validating().stream().skip(1).toList());
+                new Webhooks(SETTINGS, ACCESS, policies, Set.of(DRIVER))
+                        .validating().stream().skip(1).toList());
     }
 
     @Test
@@ -294,7 +293,7 @@ final class WebhooksTest {
                                         "pg",
                                         "selector: {matchLabels: {app: db-%d}}".formatted(i))));
 
-        assertThat(new Webhooks(SETTINGS, ACCESS, all).mutating("us"))
+        assertThat(new Webhooks(SETTINGS, ACCESS, all, Set.of(DRIVER)).mutating("us"))
                 .singleElement()
                 .satisfies(part -> {
                     assertThat(part.policies()).hasSize(3001);
@@ -390,9 +389,24 @@ final class WebhooksTest {
                         tuple("statefulsets.holdfast.dev", "Fail", 5, in("shop")),
                         tuple("parking.holdfast.dev", "Fail", 5, in("shop")),
                         tuple("storage-evictions.holdfast.dev", "Fail", 30, in("longhorn-system")),
+                        tuple("scale-ups.holdfast.dev", "Ignore", 2, in("shop, test")),
+                        tuple("scale-ups-by-update.holdfast.dev", "Ignore", 2, in("shop, test")),
                         tuple("evictions-warned.holdfast.dev", "Ignore", 30, in("test")),
                         tuple("parking-warned.holdfast.dev", "Ignore", 5, in("test")));
         assertThat(disruptions(List.of())).isEmpty();
+    }
+
+    @Test
+    void theEvictionOfAStorageSystemsPodFailsOpenUnlessAnEnforcedMemberUsesThatSystem() {
+        DataPlacementPolicy enforced =
+                policy("shop", "db", "enforcement: Enforce, selector: {matchLabels: {app: db}}");
+
+        assertThat(
+                        new Webhooks(SETTINGS, ACCESS, List.of(enforced), Set.of("ebs.csi.aws.com"))
+                                .validating())
+                .filteredOn(entry -> entry.getName().startsWith("storage-evictions"))
+                .extracting(ValidatingWebhook::getFailurePolicy)
+                .containsExactly("Ignore");
     }
 
     @Test
@@ -400,7 +414,12 @@ final class WebhooksTest {
         DataPlacementPolicy enforced =
                 policy("shop", "pg", "enforcement: Enforce, selector: {matchLabels: {app: db}}");
 
-        assertThat(disruptions(List.of(enforced)).getLast())
+        assertThat(
+                        disruptions(List.of(enforced)).stream()
+                                .filter(entry ->
+                                        "storage-evictions.holdfast.dev".equals(entry.get("name")))
+                                .findFirst()
+                                .orElseThrow())
                 .containsEntry(
                         "matchConditions",
                         yaml(

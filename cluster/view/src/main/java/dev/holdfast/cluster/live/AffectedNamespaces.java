@@ -44,6 +44,7 @@ final class AffectedNamespaces {
                     quiet = true;
             case Change.LocalityPut(String namespace, _) -> busy.add(namespace);
             case Change.ProtectionPut(String namespace, _) -> namespaces.add(namespace);
+            case Change.MovesOptOutPut(String namespace, _) -> namespaces.add(namespace);
             case Change.HalfRead(String namespace, _) when namespace.isEmpty() -> nodes = true;
             case Change.HalfRead(String namespace, _) -> namespaces.add(namespace);
             case Change.ReportPut(var state) -> reports.add(state.report().key());

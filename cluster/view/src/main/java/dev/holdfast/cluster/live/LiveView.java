@@ -80,7 +80,10 @@ public final class LiveView implements AutoCloseable {
                         impatient,
                         Stream.concat(
                                 options.profiles().stream()
-                                        .flatMap(profile -> profile.resources().stream()),
+                                        .flatMap(profile ->
+                                                Stream.concat(
+                                                        profile.resources().stream(),
+                                                        profile.settings().stream())),
                                 Stream.of(Kinds.REPORT)));
         this.updater = new ViewUpdater(client, options, facts, restores::get, listener);
         this.watches = updater.watches();

@@ -309,8 +309,13 @@ final class ViewUpdater implements Runnable {
     private void put(ObjectId id, ObservedObject fact) {
         switch (fact) {
             case ObservedObject.OfPolicy(DataPlacementPolicy policy) -> namespaces.put(id, policy);
-            case ObservedObject.OfNamespace(var label, var locality, boolean terminating) -> {
+            case ObservedObject.OfNamespace(
+                            var label,
+                            var locality,
+                            boolean terminating,
+                            boolean optsOut) -> {
                 facts.noteNamespace(id.name());
+                assembly.optOutOfMoves(id.name(), optsOut);
                 // The API server creates no policy in a namespace that is being deleted.
                 namespaces.protect(
                         id.name(),
@@ -366,6 +371,7 @@ final class ViewUpdater implements Runnable {
         if (id.is("", Kinds.NAMESPACE.kind())) {
             facts.noteNamespace(id.name());
             namespaces.protect(id.name(), Optional.empty());
+            assembly.optOutOfMoves(id.name(), false);
             namespaces.forgetLocality(id.name());
             return;
         }

@@ -4,6 +4,7 @@ import dev.holdfast.cluster.document.Field;
 import dev.holdfast.policy.WellKnown;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reads the two labels by which a user switches Holdfast on for a core/v1 Namespace. {@link
@@ -13,13 +14,21 @@ import java.util.Optional;
 public final class NamespaceReader {
     private NamespaceReader() {}
 
-    /** Reads both labels of a Namespace, and whether it is being deleted. */
+    /**
+     * Reads both labels of a Namespace, whether it is being deleted, and whether it opts out of
+     * moves.
+     */
     public static ObservedObject read(Map<?, ?> object) {
         Field metadata = Field.root(object).at("metadata");
         return new ObservedObject.OfNamespace(
                 label(metadata, WellKnown.PROTECT),
                 label(metadata, WellKnown.LOCALITY),
-                metadata.at("deletionTimestamp").isPresent());
+                metadata.at("deletionTimestamp").isPresent(),
+                // Whoever wrote the key wanted no restart, so a misspelt value and a label count,
+                // too.
+                Stream.of("annotations", "labels")
+                        .map(map -> metadata.at(map).at(WellKnown.MOVE_BACK))
+                        .anyMatch(value -> value.isPresent() && !"true".equals(value.value())));
     }
 
     /**
@@ -30,7 +39,7 @@ public final class NamespaceReader {
         return label(root.at("metadata"), WellKnown.LOCALITY)
                 .map(value ->
                         new ObservedObject.OfNamespace(
-                                Optional.empty(), Optional.of(value), false));
+                                Optional.empty(), Optional.of(value), false, false));
     }
 
     private static Optional<String> label(Field metadata, String key) {

@@ -55,7 +55,11 @@ public sealed interface ObservedObject {
      *
      * @param protect the value of its label {@code holdfast.dev/protect}
      */
-    record OfNamespace(Optional<String> protect, Optional<String> locality, boolean terminating)
+    record OfNamespace(
+            Optional<String> protect,
+            Optional<String> locality,
+            boolean terminating,
+            boolean optsOutOfMoves)
             implements ObservedObject {}
 
     /** The Lease of {@code holdfast drain}, with the nodes whose disks drains have wiped. */

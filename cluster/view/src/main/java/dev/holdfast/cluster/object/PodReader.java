@@ -3,6 +3,7 @@ package dev.holdfast.cluster.object;
 import dev.holdfast.cluster.document.Field;
 import dev.holdfast.cluster.document.Metadata;
 import dev.holdfast.cluster.document.SharedValues;
+import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.NodeAffinity;
@@ -181,6 +182,12 @@ public final class PodReader {
         }
         if (!spec.at("restartPolicy").nonEmptyText().orElse("Always").equals("Always")) {
             traits.add(PodTrait.FINITE_WORK);
+        }
+        for (Field constraint : spec.at("topologySpreadConstraints").items()) {
+            traits.add(
+                    constraint.at("topologyKey").text().equals(Domain.NODE.key())
+                            ? PodTrait.SPREAD_OVER_NODES
+                            : PodTrait.SPREAD_OVER_DOMAINS);
         }
         return SharedValues.of(Set.copyOf(traits));
     }

@@ -152,17 +152,17 @@ public final class StatefulSetReader {
 
     /**
      * Returns the ordinals that a person has parked, which means that their pods are to stay
-     * unscheduled. This needs {@code podManagementPolicy: Parallel}. Otherwise a parked pod would
-     * block all pods after it.
+     * unscheduled. In an ordered StatefulSet, a parked pod blocks all pods after it. So there only
+     * {@code holdfast move} may hold one member, while it deletes its claims.
      */
     private static Optional<Role.Members> parked(Field statefulSet) {
-        return isParallel(statefulSet)
-                ? statefulSet
-                        .at("metadata")
-                        .at("annotations")
-                        .at(WellKnown.PARKED)
-                        .nonEmptyText()
-                        .flatMap(Role.Members::of)
-                : Optional.empty();
+        Field annotations = statefulSet.at("metadata").at("annotations");
+        return annotations
+                .at(WellKnown.PARKED)
+                .nonEmptyText()
+                .filter(ordinals ->
+                        isParallel(statefulSet)
+                                || annotations.at(WellKnown.MOVING + ordinals).isPresent())
+                .flatMap(Role.Members::of);
     }
 }

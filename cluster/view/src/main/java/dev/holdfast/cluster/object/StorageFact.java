@@ -3,6 +3,7 @@ package dev.holdfast.cluster.object;
 import dev.holdfast.reason.NodeClosure;
 import dev.holdfast.view.Copy;
 import dev.holdfast.view.CopyNeeds;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.StorageSystemState.Voter;
 import dev.holdfast.view.storage.DiskSpace;
 import dev.holdfast.view.storage.StorageHabit;
@@ -90,6 +91,12 @@ public sealed interface StorageFact {
 
     /** The storage system counts a disk as full if no more than this percentage is free. */
     record LeastFree(String profile, int percent) implements StorageFact {}
+
+    /**
+     * A setting that decides where the storage system puts a copy, as its vendor's package reads
+     * it.
+     */
+    record PlacementSetting(String profile, ListedFact.OfVendor setting) implements StorageFact {}
 
     /**
      * A node takes no new copies.

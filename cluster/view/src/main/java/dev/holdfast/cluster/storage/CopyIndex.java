@@ -157,6 +157,7 @@ public final class CopyIndex {
                     StorageFact.DeletesPodsOf _,
                     StorageFact.Does _,
                     StorageFact.LeastFree _,
+                    StorageFact.PlacementSetting _,
                     StorageFact.ChangedDisks _,
                     StorageFact.RoomOf _,
                     StorageFact.Closed _ -> {}
@@ -198,6 +199,7 @@ public final class CopyIndex {
                     StorageFact.DeletesPodsOf _,
                     StorageFact.Does _,
                     StorageFact.LeastFree _,
+                    StorageFact.PlacementSetting _,
                     StorageFact.ChangedDisks _,
                     StorageFact.RoomOf _,
                     StorageFact.Closed _ -> {}

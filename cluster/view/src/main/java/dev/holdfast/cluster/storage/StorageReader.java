@@ -10,6 +10,7 @@ import dev.holdfast.cluster.vendor.all.Vendors;
 import dev.holdfast.kube.ApiResource;
 import dev.holdfast.view.Copy;
 import dev.holdfast.view.CopyNeeds;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.StorageSystemState.Voter;
 import dev.holdfast.view.storage.StorageHabit;
@@ -86,6 +87,14 @@ public final class StorageReader implements CustomReader {
                         facts.add(new StorageFact.Does(profile.name(), habit));
                     }
                 });
+        Vendors.named(profile.name())
+                .filter(_ -> profile.settings().stream().anyMatch(id::is))
+                .flatMap(vendor -> vendor.placementFact(id.type(), Field.root(object)))
+                .filter(ListedFact.OfVendor.class::isInstance)
+                .ifPresent(setting ->
+                        facts.add(
+                                new StorageFact.PlacementSetting(
+                                        profile.name(), (ListedFact.OfVendor) setting)));
         profile.leastFree()
                 .filter(least -> least.setting().isOnIn(id, object))
                 .map(least -> least.percent().text(object))

@@ -43,7 +43,8 @@ record PresetDurability(Preset preset, ExpressionNames member) {
                         reporter.or(() ->
                                 preset.report()
                                         .filter(this::mayApply)
-                                        .map(ReportSection::reporter))));
+                                        .map(ReportSection::reporter))),
+                true);
     }
 
     /**
@@ -58,7 +59,8 @@ record PresetDurability(Preset preset, ExpressionNames member) {
                 none.writes(),
                 none.primary(),
                 none.rolesWithoutWrites(),
-                query(Optional.of(reporter)));
+                query(Optional.of(reporter)),
+                false);
     }
 
     /** A condition with values that only a query reads is unknown here. */

@@ -31,6 +31,7 @@ public final class SelectorSearch {
             Set.of(
                     "controller-revision-hash",
                     "pod-template-hash",
+                    "rollouts-pod-template-hash",
                     "pod-template-generation",
                     "statefulset.kubernetes.io/pod-name",
                     WellKnown.POD_INDEX,

@@ -29,6 +29,9 @@ public final class RiskAcceptance {
     public static final ValuePath ANNOTATION =
             ValuePath.of("metadata.annotations['" + WellKnown.MAY_PAUSE + "']");
 
+    private static final ValuePath MOVE_BACK =
+            ValuePath.of("metadata.annotations['" + WellKnown.MOVE_BACK + "']");
+
     private static final WorkloadAnnotation MAY_PAUSE = new WorkloadAnnotation(WellKnown.MAY_PAUSE);
 
     private RiskAcceptance() {}
@@ -46,6 +49,7 @@ public final class RiskAcceptance {
             PresetResources resources,
             DrainConsent consent) {
         Set<String> pause = new HashSet<>();
+        Set<String> unmoved = new HashSet<>();
         Map<String, String> resourceByPolicy = new HashMap<>();
         for (RecognisedDatabase database : databases) {
             Set<String> policies = database.policies(view);
@@ -67,6 +71,12 @@ public final class RiskAcceptance {
                                                                         + kind.group()
                                                                         + "/"
                                                                         + name));
+                                                if (!Set.of("", "true")
+                                                        .contains(MOVE_BACK.text(object))) {
+                                                    database.pods()
+                                                            .forEach(
+                                                                    pod -> unmoved.add(pod.name()));
+                                                }
                                                 if (ANNOTATION.text(object).equals("true")) {
                                                     database.pods()
                                                             .forEach(pod -> pause.add(pod.name()));
@@ -98,7 +108,8 @@ public final class RiskAcceptance {
                 }
             }
         }
-        return new AcceptedRisks(pause, lossWithPod, lossWithNode, trusted, resourceByPolicy);
+        return new AcceptedRisks(
+                pause, lossWithPod, lossWithNode, trusted, resourceByPolicy, unmoved);
     }
 
     /** Whether a pod, its StatefulSet or its Deployment has the annotation. */

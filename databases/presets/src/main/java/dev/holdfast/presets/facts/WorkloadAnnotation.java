@@ -24,10 +24,7 @@ public final class WorkloadAnnotation {
     public Optional<String> of(ClusterView view, PresetResources resources, PodState pod) {
         return Workload.statefulSet(view, pod)
                 .map(owner -> owner.template().annotations().get(key))
-                .or(() ->
-                        Workload.deployment(resources, pod)
-                                .map(path::text)
-                                .filter(value -> !value.isEmpty()))
+                .or(() -> Workload.deployment(resources, pod).map(path::read).map(String::valueOf))
                 .or(() -> Optional.ofNullable(pod.annotations().get(key)));
     }
 }

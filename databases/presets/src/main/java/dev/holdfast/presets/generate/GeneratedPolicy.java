@@ -36,6 +36,9 @@ public record GeneratedPolicy(DataPlacementPolicy policy, Optional<Map<String, O
                 PolicyTree.merged(
                         PolicyEncoder.encode(stored),
                         Map.of("spec", Map.of("enforcement", mode.name())));
+        if (mode == Enforcement.Warn && document.get("spec") instanceof Map<?, ?> spec) {
+            spec.remove("moveBack");
+        }
         return new GeneratedPolicy(
                 PolicyTree.decoded(document)
                         .withGeneratedState(state)

@@ -44,8 +44,10 @@ public record Generation(List<Outcome> policies, List<LeftOut> leftOut) {
      *
      * @param pod one of its pods
      * @param why the cause and what to do, for people
+     * @param single whether it has only one pod, so that a policy would have no replicas to keep
+     *     apart
      */
-    public record LeftOut(String name, PodState pod, String why) {}
+    public record LeftOut(String name, PodState pod, String why, boolean single) {}
 
     /**
      * Decides about the policies of a namespace, which must not be {@linkplain

@@ -5,6 +5,7 @@ import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.document.PolicyEncoder;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.discovery.PresetMode;
+import dev.holdfast.presets.facts.MoveWish;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.recognition.WantedPods;
@@ -88,6 +89,11 @@ public record Init(
         Databases databases = Databases.of(view, presets, resources, judging);
         List<PolicyDraft> drafts = PolicyDrafts.of(databases, shown);
         drafts.forEach(PolicyDraft::handOver);
+        // In a person's policy, moveBack lacks the cautions of a move that nobody asked for.
+        drafts.forEach(draft ->
+                draft.moveBackIf(
+                        MoveWish.of(given, resources, draft.namespace(), draft.members())
+                                == MoveWish.ASKED));
         Map<PolicyDraft, PolicyDraft.Fixed> fixed = fix(drafts, databases.view());
         List<DataPlacementPolicy> stopped = new ArrayList<>();
         for (String namespace : namespaces) {

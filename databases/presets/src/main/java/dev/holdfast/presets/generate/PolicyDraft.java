@@ -66,6 +66,7 @@ final class PolicyDraft {
     private Enforcement wanted = Enforcement.Warn;
     private Optional<String> guess = Optional.empty();
     private List<String> zones = List.of();
+    private boolean movesBack;
 
     PolicyDraft(Databases databases, String key) {
         this.databases = databases;
@@ -235,6 +236,11 @@ final class PolicyDraft {
         selector = PolicyTree.decodedSelector(selectorTree);
     }
 
+    /** Lets the policy have {@code moveBack} if it is enforced. */
+    void moveBackIf(boolean wished) {
+        movesBack = wished;
+    }
+
     DataPlacementPolicy policy() {
         return PolicyTree.decoded(document());
     }
@@ -248,9 +254,7 @@ final class PolicyDraft {
         Map<String, Object> spec = new LinkedHashMap<>();
         if (wanted == Enforcement.Enforce && guess.isEmpty()) {
             spec.put("enforcement", wanted.name());
-            if (!members.isEmpty()
-                    && members.stream()
-                            .allMatch(pod -> Workload.movesBack(databases.view(), pod))) {
+            if (movesBack) {
                 spec.put("moveBack", Map.of());
             }
         }

@@ -9,11 +9,13 @@ import dev.holdfast.policy.Role;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.discovery.Guesses;
+import dev.holdfast.presets.facts.MoveWish;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.generate.Generation.LeftOut;
 import dev.holdfast.presets.generate.Generation.Outcome;
 import dev.holdfast.presets.recognition.PoolClaims;
+import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.reason.PolicyCode;
 import dev.holdfast.status.PolicyReview;
 import dev.holdfast.view.Bystanders;
@@ -94,13 +96,18 @@ final class PolicyGenerator {
                                         .noneMatch(other -> draft.hasPodsOf(other.policy())))
                         .map(draft ->
                                 new LeftOut(
-                                        draft.name(), draft.members().getFirst(), draft.whyNot()))
+                                        draft.name(),
+                                        draft.members().getFirst(),
+                                        draft.whyNot(),
+                                        new Workload(draft.members()).size(view) == 1))
                         .toList());
     }
 
     /** Decides whether a draft replaces its stored policy now, later or not at all. */
     private Outcome of(PolicyDraft draft, ClusterView onNodes) {
         draft.listZones(zones);
+        draft.moveBackIf(
+                MoveWish.of(view, resources, namespace, draft.members()) != MoveWish.REFUSED);
         draft.fix(onNodes.apply(new Change.PolicyPut(draft.policy())))
                 .enforce(enforcement, steadyState.wanted());
         GeneratedState state = notes.of(draft);

@@ -238,16 +238,6 @@ public record Workload(List<PodState> pods) {
                 .map(WellKnown::dataValue);
     }
 
-    /** Whether {@link WellKnown#MOVE_BACK} is true on the pod's StatefulSet, or else on itself. */
-    public static boolean movesBack(ClusterView view, PodState pod) {
-        PodState annotated =
-                statefulSet(view, pod)
-                        .map(StatefulSetState::template)
-                        .filter(template -> template.annotations().containsKey(WellKnown.MOVE_BACK))
-                        .orElse(pod);
-        return "true".equals(annotated.annotations().get(WellKnown.MOVE_BACK));
-    }
-
     public static Optional<Map<?, ?>> deployment(PresetResources resources, PodState pod) {
         return isOfDeployment(pod)
                 ? resources

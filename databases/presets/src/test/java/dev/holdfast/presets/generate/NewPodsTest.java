@@ -138,6 +138,7 @@ final class NewPodsTest {
                 .singleElement()
                 .extracting(
                         preset -> preset.selector().toString(), InstanceOfAssertFactories.STRING)
-                .contains(KnownInitializer.CANARIES.keys());
+                .contains(KnownInitializer.CANARY.selector().keys())
+                .contains(KnownInitializer.OSD_PREPARATION.memberLabel().getValue());
     }
 }

@@ -33,6 +33,10 @@ public record AdviceStep(
         return new AdviceStep(action, subject, from, to, note, Optional.of(line), false, caution);
     }
 
+    AdviceStep preparedBy(String line) {
+        return new AdviceStep(action, subject, from, to, note, Optional.of(line), true, caution);
+    }
+
     /**
      * Returns this step with what must be done before its node takes a copy of a volume.
      *

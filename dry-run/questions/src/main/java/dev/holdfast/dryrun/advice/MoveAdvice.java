@@ -4,19 +4,25 @@ import dev.holdfast.dryrun.advice.AdviceStep.Action;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.Rebuild;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.move.Moves;
 import dev.holdfast.move.check.MoveCheck;
 import dev.holdfast.move.check.MoveDecision;
 import dev.holdfast.reason.HoldfastCommand;
+import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.Remedy;
+import dev.holdfast.reason.RiskRemedy.TrustDatabase;
+import dev.holdfast.reason.ShellCommand;
 import dev.holdfast.replica.CopyPlaces;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.Copies;
+import dev.holdfast.view.Durability;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Schedulers;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,8 +67,8 @@ final class MoveAdvice {
         }
         // PodDisruptionBudgets are left to the command, which checks them when it runs.
         NodeFit room = new NodeFit(places.start()).in(before.view(), pod.namespace());
-        return switch (new MoveCheck(before.view(), room, DisruptionBudgets.NONE, places.now())
-                .of(pod)) {
+        MoveCheck check = new MoveCheck(before.view(), room, DisruptionBudgets.NONE, places.now());
+        return switch (check.of(pod)) {
             case MoveDecision.Go go when deletesClaims(go) == replacesWithEmptyMember ->
                     with(step, go, before.view());
             // The command would do something else than this step, so it is not offered.
@@ -76,7 +82,12 @@ final class MoveAdvice {
                     step.but(
                             "Delete the pod, if holdfast drain-check %s still allows that. Its policy only warns, so the new node is likely, and not certain."
                                     .formatted(pod.key()));
-            case MoveDecision.Refused refused -> saysWhyNot ? step.but(sentence(refused)) : step;
+            case MoveDecision.Refused refused ->
+                    saysWhyNot
+                            ? step.but(
+                                    afterCheck(check, before.view(), pod, places.now())
+                                            .orElseGet(() -> sentence(refused)))
+                            : step;
         };
     }
 
@@ -139,6 +150,35 @@ final class MoveAdvice {
                                                 .toOpen(List.of(node.name()))
                                                 .stream())
                                 .findFirst());
+    }
+
+    /**
+     * Returns the check and then the command, if a move lacks nothing but the word of the database
+     * or of its user.
+     */
+    private static Optional<String> afterCheck(
+            MoveCheck check, ClusterView view, PodState pod, Instant now) {
+        List<Reason> reasons = Rebuild.ofDisk(view, pod, now).reasons();
+        if (!(check.ifOthersAreFilled(pod) instanceof MoveDecision.Go)
+                || reasons.isEmpty()
+                || reasons.stream()
+                        .anyMatch(reason ->
+                                TrustDatabase.among(reason.remedies()).findAny().isEmpty())) {
+            return Optional.empty();
+        }
+        TrustDatabase trust =
+                TrustDatabase.among(reasons.getFirst().remedies()).findFirst().orElseThrow();
+        String move = HoldfastCommand.move(pod.namespace(), pod.name());
+        return Optional.of(
+                Durability.of(view, pod).query() == Durability.Query.POSSIBLE
+                        ? "This command first queries the database whether the other members have its data: "
+                                + move
+                        : "%s may have data that no other member has. First check in the database that %s. Then run: %s %s"
+                                .formatted(
+                                        pod.key(),
+                                        trust.check(),
+                                        move,
+                                        ShellCommand.of("--trust", trust.database())));
     }
 
     private static String sentence(MoveDecision.Refused refused) {

@@ -1,6 +1,8 @@
 package dev.holdfast.dryrun.advice;
 
 import dev.holdfast.dryrun.advice.AdviceTrial.Option;
+import dev.holdfast.fit.NodeFit;
+import dev.holdfast.fit.Successor;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.DomainValue;
 import dev.holdfast.policy.Role;
@@ -8,6 +10,7 @@ import dev.holdfast.reason.Remedy;
 import dev.holdfast.replica.CopyPlaces;
 import dev.holdfast.replica.CopyVerdict;
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.FollowingCopy;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
@@ -300,7 +303,32 @@ final class NewCopies {
                                                 remedy,
                                                 "%s takes no copy now. First %s."
                                                         .formatted(node.name(), remedy.action())))
-                                .orElse(step)),
+                                .orElseGet(() -> withCommand(step, view, data, node))),
                 List.of(new Change.VolumePut(after)));
+    }
+
+    /** A storage system takes no order for a node, but brings a copy to the pod. */
+    private static AdviceStep withCommand(
+            AdviceStep step, ClusterView view, DataVolume data, NodeState node) {
+        List<PodState> users = view.usersOf(Objects.requireNonNull(data.volume()).name());
+        boolean there = users.stream().anyMatch(pod -> pod.isOn(node.name()));
+        return FollowingCopy.commandToFollow(view, data, 1)
+                .filter(_ ->
+                        there
+                                || users.stream()
+                                        .anyMatch(pod ->
+                                                NodeFit.admits(
+                                                        view, Successor.of(view, pod), node)))
+                .map(line ->
+                        step.preparedBy(line)
+                                .but(
+                                        "The command adds a copy, and lets one follow the pod%s. Check again afterwards: the storage system chooses where the others are."
+                                                .formatted(
+                                                        there
+                                                                ? ""
+                                                                : ". Then run the pod on "
+                                                                        + step.to()
+                                                                        + " until the copy is there")))
+                .orElse(step);
     }
 }

@@ -9,6 +9,7 @@ import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.ShellCommand;
 import dev.holdfast.replica.CopyPlaces;
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.FollowingCopy;
 import dev.holdfast.status.DataDistance;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
@@ -70,6 +71,7 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
      * @param faulted whether all copies of one of its volumes have failed
      * @param nodeIsDown whether its node is not Ready
      * @param beforeCopy by claim, what must be done before its node takes a copy, as a clause
+     * @param toCopy the commands that bring copies of its volumes to its node
      * @param way how it could get to its data; present if it is away from it, and was examined
      */
     public record OfPod(
@@ -79,6 +81,7 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
             boolean faulted,
             boolean nodeIsDown,
             Map<String, String> beforeCopy,
+            List<String> toCopy,
             Optional<WayHome> way) {
         /**
          * Returns the node with its data that a restart would give it, without any change of
@@ -126,6 +129,7 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
                                 VolumeRepair.hasFaulted(view, pod),
                                 nodeIsDown(view, pod),
                                 beforeCopy(view, pod, volumes),
+                                toCopy(view, pod, volumes),
                                 Optional.empty()));
             }
         });
@@ -181,6 +185,7 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
                                     one.faulted,
                                     one.nodeIsDown,
                                     one.beforeCopy,
+                                    one.toCopy,
                                     Optional.of(way));
                     if (way instanceof WayHome.Restart restart && restarts.test(one.pod)) {
                         after = after.apply(new Change.PodPut(one.pod.runningOn(restart.node())));
@@ -223,6 +228,18 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
             }
         }
         return Map.copyOf(steps);
+    }
+
+    private static List<String> toCopy(ClusterView view, PodState pod, List<DataVolume> volumes) {
+        return volumes.stream()
+                .filter(data ->
+                        data.attracts()
+                                && data.copies() instanceof Copies.Listed listed
+                                && pod.node()
+                                        .filter(node -> listed.serving().noneMatch(node::equals))
+                                        .isPresent())
+                .flatMap(data -> FollowingCopy.commandToFollow(view, data, 0).stream())
+                .toList();
     }
 
     private static boolean nodeIsDown(ClusterView view, PodState pod) {

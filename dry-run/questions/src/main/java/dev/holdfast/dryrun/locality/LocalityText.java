@@ -17,6 +17,7 @@ import dev.holdfast.whatif.WayHome;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -125,6 +126,17 @@ public final class LocalityText {
                         .formatted(beside, Wording.count(beside + away + unknown, "running pod"));
     }
 
+    private static boolean needsCopy(OfPod one) {
+        return one.place().isAway()
+                && one.beforeCopy().isEmpty()
+                && one.way()
+                        .filter(way ->
+                                !(way instanceof WayHome.Restart)
+                                        && way != WayHome.Stays.NOT_ASKED
+                                        && way != WayHome.Stays.OFF)
+                        .isPresent();
+    }
+
     /** What to type next, each after a sentence. */
     public static List<ToDo> next(Locality answer) {
         List<ToDo> steps = new ArrayList<>();
@@ -158,6 +170,18 @@ public final class LocalityText {
                     new ToDo(
                             "With this label, an installed Holdfast starts pods on nodes that have their data:",
                             answer.commands()));
+        }
+        List<String> patches =
+                answer.pods().stream()
+                        .filter(LocalityText::needsCopy)
+                        .flatMap(one -> one.toCopy().stream())
+                        .distinct()
+                        .toList();
+        if (!patches.isEmpty()) {
+            steps.add(
+                    new ToDo(
+                            "To add a copy where no restart helps, let the volume follow its pod. It then loses another copy, and follows the pod from now on:",
+                            patches));
         }
         if (!namespaces.isEmpty()) {
             steps.add(
@@ -253,12 +277,30 @@ public final class LocalityText {
                                 partner.map(other ->
                                                 "a restart together with %s, if both may be down at once; or %s"
                                                         .formatted(other, addCopy(one)))
+                                        .or(() -> awaitRebuild(one))
                                         .orElseGet(() ->
                                                 addCopy(one)
                                                         + ". No restart helps: "
                                                         + RemoteCause.text(causes));
                     };
         };
+    }
+
+    /**
+     * A volume that lacks a copy follows no pod, and a restart may help once that copy is current.
+     */
+    private static Optional<String> awaitRebuild(OfPod one) {
+        return one.volumes().stream()
+                .flatMap(data ->
+                        data.copies() instanceof Copies.Listed listed
+                                ? listed.copies().stream()
+                                        .filter(copy -> copy.state() == Copy.State.Rebuilding)
+                                        .map(copy ->
+                                                "wait for the copy of PVC %s on %s, and check again"
+                                                        .formatted(
+                                                                data.mount().claim(), copy.node()))
+                                : Stream.empty())
+                .findFirst();
     }
 
     /** Returns the advice to give the pod's own node a copy of each volume. */

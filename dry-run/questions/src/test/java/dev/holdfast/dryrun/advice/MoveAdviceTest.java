@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.dryrun.Examples;
 import dev.holdfast.reason.NodeClosure;
 import dev.holdfast.reason.Remedy;
+import dev.holdfast.reason.StorageCommands;
 import dev.holdfast.replica.DisksToAdd;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
@@ -16,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -133,10 +135,22 @@ final class MoveAdviceTest {
                 "host-",
                 closed,
                 Map.of(wiped, List.of("d")),
-                Optional.of((_, node, disk) -> "add " + node + " " + disk),
+                Optional.of(new Commands()),
                 Set.of(),
                 Map.of(),
                 Optional.empty(),
                 Optional.empty());
+    }
+
+    private record Commands() implements StorageCommands {
+        @Override
+        public String addAnew(String namespace, String node, String disk) {
+            return "add " + node + " " + disk;
+        }
+
+        @Override
+        public String followPod(String namespace, String volume, OptionalInt copies) {
+            return "follow " + volume;
+        }
     }
 }

@@ -265,11 +265,13 @@ final class MoveCheckTest {
     }
 
     @Test
-    void inOrderAMemberMovesOnlyIfNoNodeTakesItBack() {
+    void inOrderAMemberIsHeldOnlyForAMoveAndOnlyIfANodeWouldTakeItBack() {
         local().claimingOwner(false, "disks");
-        assertThat(refused(move("db-0"), Cause.OWNER)).contains("OrderedReady", "cordon");
+
         refused(park("db-0"), Cause.OWNER);
-        assertThat(advice().commands()).isEmpty();
+        assertThat(go(move("db-0"), Way.PARK_AND_EMPTY).cautions())
+                .anyMatch(caution -> caution.contains("recreates no pod after it"));
+        assertThat(advice().commands()).containsExactly("holdfast move db/db-0");
 
         cluster.change(NodeState::cordoned, "a1");
         go(move("db-0"), Way.EVICT_AND_EMPTY);

@@ -40,12 +40,13 @@ public final class Parking {
      * The annotation {@link WellKnown#PARKED} as somebody wants to write it on a StatefulSet.
      *
      * @param ordinals the value of the annotation
-     * @param parallel {@code podManagementPolicy} is Parallel
+     * @param mayPark {@code podManagementPolicy} is Parallel, or {@code holdfast move} holds one
+     *     member while it deletes its claims
      */
-    public record Request(String namespace, String statefulSet, String ordinals, boolean parallel) {
+    public record Request(String namespace, String statefulSet, String ordinals, boolean mayPark) {
         /** Why the annotation cannot work, whatever the state of the members. */
         public Optional<Reason> problem() {
-            if (!parallel) {
+            if (!mayPark) {
                 return Optional.of(
                         Reason.of(
                                 ReasonCode.PARKING,

@@ -90,7 +90,8 @@ public final class Restart {
      * loss of data counts. All old pods are judged together, so that a refusal comes before the
      * first pod has stopped.
      *
-     * @param revision the revision of the new pods
+     * @param revision the new one by the status. The controller writes that after the deletions, so
+     *     the deleted pod's own revision is old in any case
      */
     static EvictionAnswer ofAllPods(ClusterView view, PodState pod, String revision, Instant now) {
         List<PodState> all =
@@ -99,7 +100,7 @@ public final class Restart {
                         .filter(other ->
                                 other.owner().equals(pod.owner())
                                         && (!revisionOf(other).equals(revision)
-                                                || other.name().equals(pod.name())))
+                                                || revisionOf(other).equals(revisionOf(pod))))
                         .distinct()
                         .toList();
         Remedy override =

@@ -296,9 +296,12 @@ public final class MoveCheck {
         NewClaims claims = NewClaims.of(compared, owner, member);
         NextPod next = new NextPod(claims.view(), room, claims.pod(), now);
         boolean held = hasNoCopyLeft(pod) || new NextPod(compared, room, member, now).fitsNowhere();
-        Optional<Refused> unparkable = OwnerChecks.againstParking(owner, policy, pod);
+        Optional<Refused> unparkable = OwnerChecks.againstHolding(owner, policy, pod);
         // Parking also holds a member whose node is uncordoned meanwhile.
-        boolean parks = pod.isParked() || !held || (unparkable.isEmpty() && pod.ready());
+        boolean parks =
+                pod.isParked()
+                        || !held
+                        || (unparkable.isEmpty() && owner.parallel() && pod.ready());
         Optional<Refused> against =
                 againstRebuild(pod)
                         .or(claims::againstDeletion)
@@ -312,7 +315,7 @@ public final class MoveCheck {
                                 pod.ready()
                                         ? notModelled(owner.pod(0).with(it -> it.name = pod.name()))
                                         : Optional.empty())
-                        .or(() -> parks ? unparkable.map(MoveCheck::orCordon) : Optional.empty())
+                        .or(() -> unparkable.filter(_ -> parks).map(MoveCheck::orCordon))
                         .or(() -> OwnerChecks.againstNextPod(view, pod))
                         .or(() -> ParkCheck.againstStop(view, budgets, pod, now));
         if (against.isPresent()) {
@@ -322,6 +325,11 @@ public final class MoveCheck {
         cautions.addAll(new MoveCautions(view, pod, now).ofDeleting(claims.old()));
         for (String loss : Rebuild.of(view, pod, now).losses()) {
             cautions.add(loss + ". If its disk can come back, wait for it.");
+        }
+        if (parks && !owner.parallel()) {
+            cautions.add(
+                    "While its PVCs are deleted, StatefulSet %s recreates no pod after it. If this command is stopped, run it again."
+                            .formatted(owner.name()));
         }
         if (hasNoCopyLeft(pod)) {
             cautions.add(

@@ -86,7 +86,7 @@ record NewClaims(List<ClaimState> old, ClusterView view, PodState pod) {
     boolean followThePod() {
         return DataVolume.allOf(view, pod).stream()
                 .filter(DataVolume::unbound)
-                .allMatch(data -> FollowingCopy.of(view, data).isPresent());
+                .allMatch(data -> FollowingCopy.follows(view, data));
     }
 
     private Optional<Refused> placedFirst() {

@@ -3,6 +3,7 @@ package dev.holdfast.move.check;
 import dev.holdfast.move.check.MoveDecision.Cause;
 import dev.holdfast.move.check.MoveDecision.Refused;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.reason.HoldfastCommand;
 import dev.holdfast.reason.ShellCommand;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.view.ClusterView;
@@ -54,8 +55,8 @@ final class OwnerChecks {
                 ToDo.of("do it as the manual of its operator says"));
     }
 
-    /** Why the pod webhook would not hold a member; empty if it would. */
-    static Optional<Refused> againstParking(
+    /** Why the pod webhook would not hold a member for a moment; empty if it would. */
+    static Optional<Refused> againstHolding(
             StatefulSetState owner, PolicyMembers policy, PodState pod) {
         // A preset's policy only warns, and gives no pod the label.
         if (policy.policy().generated()
@@ -63,6 +64,26 @@ final class OwnerChecks {
                 && !pod.labels().containsKey(WellKnown.POLICY)) {
             return Optional.of(noPolicy(pod));
         }
+        return owner.parked()
+                .filter(held -> !owner.parallel() && !held.contains(pod.ordinal().orElseThrow()))
+                .map(held -> {
+                    String other = owner.name() + "-" + held.ordinals();
+                    return Refused.of(
+                            Cause.OWNER,
+                            "the move of %s has not ended".formatted(other),
+                            ToDo.of(
+                                    "finish that first",
+                                    HoldfastCommand.move(pod.namespace(), other)));
+                });
+    }
+
+    /** Why a member cannot stay parked; empty if it can. */
+    static Optional<Refused> againstParking(
+            StatefulSetState owner, PolicyMembers policy, PodState pod) {
+        return againstHolding(owner, policy, pod).or(() -> againstOrder(owner));
+    }
+
+    private static Optional<Refused> againstOrder(StatefulSetState owner) {
         return owner.parallel()
                 ? Optional.empty()
                 : Optional.of(

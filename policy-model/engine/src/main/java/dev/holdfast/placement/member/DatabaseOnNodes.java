@@ -54,7 +54,7 @@ final class DatabaseOnNodes {
                 boolean ownCopies =
                         data.stream()
                                 .anyMatch(each ->
-                                        FollowingCopy.of(role.view(), each).isPresent()
+                                        FollowingCopy.follows(role.view(), each)
                                                 || !copiesThatMatter(
                                                                 role,
                                                                 other.pod(),

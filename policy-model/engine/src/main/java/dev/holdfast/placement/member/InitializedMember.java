@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,26 +58,33 @@ public record InitializedMember(PodState member, List<Integer> roles) {
     }
 
     /**
-     * Returns the monitors to come for which other canaries stand. Rook keeps all canaries until
-     * each has a node, and only then makes the monitors.
+     * Returns the members to come for which other initializers stand. Rook keeps all canaries until
+     * each has a node, and only then makes the monitors. It also prepares all OSDs at once, and
+     * makes each OSD a moment after its Job has ended.
      *
      * @param member the member that is being placed
      */
-    static List<PodState> ofOtherCanaries(RoleContext role, PodState member) {
+    static List<PodState> ofOtherInitializers(RoleContext role, PodState member) {
         ClusterView view = role.view();
-        // The member of a canary has no owner, unlike a monitor that exists.
-        if (member.owner().isPresent()
-                || !KnownInitializer.ofMember(member.labels())
-                        .equals(Optional.of(KnownInitializer.CANARY))) {
-            return List.of();
-        }
-        return view.pods(member.namespace(), KnownInitializer.CANARIES).stream()
-                .filter(canary -> !canary.terminating() && !canary.finished())
-                .filter(canary ->
-                        role.policy().rolesInitializedBy(canary).contains(role.roleIndex()))
-                .filter(canary -> existing(role.policy(), canary).isEmpty())
-                .map(canary -> future(view, canary))
+        // The member of an initializer has no owner, unlike one that exists.
+        return KnownInitializer.ofMember(member.labels())
+                .filter(known -> known.comeTogether() && member.owner().isEmpty())
+                .stream()
+                .flatMap(known -> view.pods(member.namespace(), known.selector()).stream())
+                .filter(other ->
+                        !other.terminating() && (!other.finished() || hasBoundClaim(view, other)))
+                .filter(other -> role.policy().rolesInitializedBy(other).contains(role.roleIndex()))
+                .filter(other -> existing(role.policy(), other).isEmpty())
+                .map(other -> future(view, other))
                 .toList();
+    }
+
+    private static boolean hasBoundClaim(ClusterView view, PodState pod) {
+        return !KnownInitializer.isCanary(pod)
+                && pod.claims().stream()
+                        .flatMap(mount ->
+                                Stream.ofNullable(view.claim(pod.namespace(), mount.claim())))
+                        .anyMatch(claim -> claim.volume().isPresent() && !claim.deleted());
     }
 
     /**
@@ -99,6 +107,7 @@ public record InitializedMember(PodState member, List<Integer> roles) {
                             .map(known -> known.memberLabels(labels))
                             .orElse(labels);
             member.owner = Optional.empty();
+            member.phase = PodState.Phase.OTHER;
         });
     }
 

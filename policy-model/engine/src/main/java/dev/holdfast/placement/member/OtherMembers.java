@@ -65,7 +65,7 @@ public record OtherMembers(String group, List<Placed> placed, List<PodState> wai
 
     private static OtherMembers of(RoleContext role, PodNodes nodes, PodState pod, String group) {
         List<PodState> others = role.members().membersOf(group);
-        InitializedMember.ofOtherCanaries(role, pod).stream()
+        InitializedMember.ofOtherInitializers(role, pod).stream()
                 .filter(monitor -> role.members().groupsOf(monitor).contains(group))
                 .forEach(others::add);
         others.removeIf(other -> other.name().equals(pod.name()));
@@ -103,7 +103,7 @@ public record OtherMembers(String group, List<Placed> placed, List<PodState> wai
         List<String> others = other.claims().stream().map(PodState.Mount::claim).toList();
         return own.containsAll(others)
                 || others.containsAll(own)
-                || (pod.deployment().isPresent() && pod.deployment().equals(other.deployment()));
+                || (pod.rolledBy().isPresent() && pod.rolledBy().equals(other.rolledBy()));
     }
 
     /**

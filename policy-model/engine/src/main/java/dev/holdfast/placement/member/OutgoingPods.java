@@ -14,8 +14,8 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * Finds the members that a rolling update of a Deployment is about to remove. A new pod that kept
- * its distance from them could end up in one zone with the other new pods.
+ * Finds the members that a rolling update of a Deployment or an Argo Rollout is about to remove. A
+ * new pod that kept its distance from them could end up in one zone with the other new pods.
  *
  * <p>A pod is <em>outgoing</em> if the member that is being placed belongs to another ReplicaSet of
  * the same Deployment. A pod of any other Deployment is outgoing if that Deployment has a newer pod
@@ -37,7 +37,7 @@ public final class OutgoingPods {
         Map<String, List<PodState>> byDeployment = new HashMap<>();
         for (PodState other : others) {
             if (other.isOwnedBy("ReplicaSet")) {
-                other.deployment()
+                other.rolledBy()
                         .ifPresent(name ->
                                 byDeployment
                                         .computeIfAbsent(name, _ -> new ArrayList<>())
@@ -46,7 +46,7 @@ public final class OutgoingPods {
         }
         Set<String> outgoing = new HashSet<>();
         byDeployment.forEach((deployment, pods) -> {
-            boolean own = member.deployment().equals(Optional.of(deployment));
+            boolean own = member.rolledBy().equals(Optional.of(deployment));
             Collection<PodState> successors = own ? List.of(member) : newestByReplicaSet(pods, now);
             for (PodState pod : pods) {
                 if (successors.stream()

@@ -161,11 +161,11 @@ public record ScoredPod(
     List<FollowingCopy> following() {
         return member.map(its -> its.facts().firstRole())
                 .map(role ->
-                        FollowingCopy.among(
-                                view,
-                                seeksData(role.role())
-                                        ? DataVolume.of(view, role.role(), pod)
-                                        : List.of()))
+                        seeksData(role.role())
+                                ? DataVolume.of(view, role.role(), pod).stream()
+                                        .flatMap(data -> FollowingCopy.of(view, pod, data).stream())
+                                        .toList()
+                                : List.<FollowingCopy>of())
                 .orElseGet(() -> followingOf(view, pod));
     }
 

@@ -17,16 +17,18 @@ import java.util.Set;
  *     of the newest disk that the check covers, in seconds since the epoch
  * @param resources for each policy's key, the operator's resource as kubectl names it. Advice names
  *     that as the object to annotate
+ * @param unmoved the pods whose operator's resource opts out of the moves that nobody asked for
  */
 public record AcceptedRisks(
         Set<String> pause,
         Set<String> lossWithPod,
         Set<String> lossWithNode,
         Map<String, Long> trusted,
-        Map<String, String> resources) {
+        Map<String, String> resources,
+        Set<String> unmoved) {
     /** No risk is accepted. */
     public static final AcceptedRisks NONE =
-            new AcceptedRisks(Set.of(), Set.of(), Set.of(), Map.of(), Map.of());
+            new AcceptedRisks(Set.of(), Set.of(), Set.of(), Map.of(), Map.of(), Set.of());
 
     public AcceptedRisks {
         pause = Set.copyOf(pause);
@@ -34,5 +36,6 @@ public record AcceptedRisks(
         lossWithNode = Set.copyOf(lossWithNode);
         trusted = Map.copyOf(trusted);
         resources = Map.copyOf(resources);
+        unmoved = Set.copyOf(unmoved);
     }
 }

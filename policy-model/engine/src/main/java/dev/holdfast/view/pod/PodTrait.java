@@ -9,5 +9,9 @@ public enum PodTrait {
     /** The pod has an annotation that says where it runs, see {@code DomainLabels}. */
     DOMAIN_ANNOTATION,
     /** The pod's restartPolicy is not Always, so its work is meant to end. */
-    FINITE_WORK
+    FINITE_WORK,
+    /** The pod has a topologySpreadConstraint for nodes, hard or soft. */
+    SPREAD_OVER_NODES,
+    /** The pod has a topologySpreadConstraint for zones or another label of nodes, hard or soft. */
+    SPREAD_OVER_DOMAINS
 }

@@ -51,6 +51,24 @@ public final class GeneratedMetadata {
         return all;
     }
 
+    /**
+     * Whether anybody but the leader has written {@code spec.moveBack}. Client-side apply leaves
+     * the owner of an unchanged field as it is.
+     *
+     * @param leader the name of the leader's field manager
+     */
+    public static boolean hasWrittenMoveBack(Map<?, ?> metadata, String leader) {
+        return String.valueOf(map(metadata.get("annotations")).get(APPLIED))
+                        .contains("\"moveBack\"")
+                || (metadata.get("managedFields") instanceof List<?> entries
+                        && entries.stream()
+                                .map(GeneratedMetadata::map)
+                                .filter(entry -> !leader.equals(entry.get("manager")))
+                                .anyMatch(entry ->
+                                        map(map(entry.get("fieldsV1")).get("f:spec"))
+                                                .containsKey("f:moveBack")));
+    }
+
     /** A policy with what its metadata say. A person's stays as it is. */
     static DataPlacementPolicy read(Map<?, ?> metadata, DataPlacementPolicy policy) {
         Map<?, ?> notes = map(metadata.get("annotations"));

@@ -130,6 +130,11 @@ public final class CrdDocument {
                                 ".status.members",
                                 "Existing and expected members."),
                         column("Ready", "string", ".status.ready", "Ready and expected members."),
+                        column(
+                                "State",
+                                "string",
+                                ".status.conditions[?(@.type==\"Available\")].reason",
+                                "Whether the database serves now, or has stopped."),
                         column("Mode", "string", ".spec.enforcement", "Warn or Enforce."),
                         column(
                                 "Generated",

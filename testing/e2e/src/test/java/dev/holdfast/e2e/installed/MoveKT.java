@@ -31,7 +31,7 @@ final class MoveKT {
 
     MoveKT(Cluster cluster) {
         this.cluster = cluster;
-        this.holdfast = Installed.shared(cluster, Installed.Variant.MARKS_FOR_AUTOSCALERS);
+        this.holdfast = Installed.shared(cluster);
         this.nodes = cluster.addZones(2);
         cluster.addZonalDisks("disks", Duration.ZERO);
     }
@@ -125,6 +125,47 @@ final class MoveKT {
                                 .output())
                 .doesNotContain("holdfast.dev");
         assertThat(run("move", member, "--yes").err()).contains("no other place is better");
+    }
+
+    @Test
+    void aMemberOfAnOrderedStatefulSetGetsANewDiskWithoutACordonAndAfterACrash() {
+        String namespace = holdfast.namespaceWithRole(ONE_EACH);
+        String name =
+                packed(namespace, holdfast.members(namespace, 3).claiming("data", "disks", "1Gi"));
+        String member = namespace + "/" + name;
+        String before = claims(namespace);
+        assertThat(run("park", member).err()).contains("starts its pods in order");
+
+        // A finalizer keeps the PVC, so the command gives up while it holds the member.
+        String claim = "pvc/data-" + name;
+        cluster.in(namespace)
+                .kubectl(
+                        "patch",
+                        claim,
+                        "--type=merge",
+                        "-p={\"metadata\": {\"finalizers\": [\"example.org/kept\"]}}")
+                .orThrow();
+        assertThat(
+                        Run.of(
+                                        "move",
+                                        member,
+                                        trust(namespace),
+                                        "--yes",
+                                        "--timeout=20s",
+                                        "--kubeconfig=" + cluster.kubeconfig())
+                                .err())
+                .contains("is still being deleted");
+        assertThat(holdfast.awaitStatus(namespace, "HeldByMove").toString())
+                .contains("run it again: holdfast move " + member);
+        cluster.in(namespace)
+                .kubectl(
+                        "patch", claim, "--type=merge", "-p={\"metadata\": {\"finalizers\": null}}")
+                .orThrow();
+
+        assertThat(succeeded(run("move", member, "--yes"))).contains(member + " runs on c");
+        assertThat(holdfast.awaitStatus(namespace, "GoalsHold").toString())
+                .doesNotContain("HeldByMove");
+        assertThat(claims(namespace)).isNotEqualTo(before);
     }
 
     @Test

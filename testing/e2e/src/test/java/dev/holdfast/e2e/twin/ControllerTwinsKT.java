@@ -9,6 +9,7 @@ import dev.holdfast.harness.Controllers;
 import io.fabric8.kubernetes.api.model.Node;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -34,6 +35,7 @@ final class ControllerTwinsKT {
     private final Cluster cluster;
     private final Controllers controllers;
     private Optional<Runnable> stopKarpenter = Optional.empty();
+    private String expireAfter = "Never";
 
     ControllerTwinsKT(Cluster cluster) {
         this.cluster = cluster;
@@ -41,7 +43,7 @@ final class ControllerTwinsKT {
     }
 
     private Tenant tenant(Mode mode) {
-        return Tenant.of(cluster, Installed.Variant.BESIDE_CONTROLLERS, mode);
+        return Tenant.of(cluster, Installed.Variant.AS_SHIPPED, mode);
     }
 
     /** Returns the evictions of four runs of the descheduler. All pods start after each. */
@@ -72,9 +74,10 @@ final class ControllerTwinsKT {
     }
 
     @Test
-    void byDefaultPreferredRefusesNoEvictionAndTheLabelSelectorEndsThem() {
+    void ifSwitchedOffPreferredRefusesNoEvictionAndTheLabelSelectorEndsThem() {
         Tenant tenant =
-                withBusyCopyNodes(Tenant.of(cluster, Installed.Variant.AS_SHIPPED, Mode.Locality));
+                withBusyCopyNodes(
+                        Tenant.of(cluster, Installed.Variant.IGNORES_CONTROLLERS, Mode.Locality));
         String selector =
                 "labelSelector: {matchExpressions: [{key: holdfast.dev/locality, operator: DoesNotExist}, {key: holdfast.dev/policy, operator: DoesNotExist}]}";
 
@@ -132,9 +135,10 @@ final class ControllerTwinsKT {
                     metadata: {labels: {generation: %s}}
                     spec:
                       nodeClassRef: {group: karpenter.kwok.sh, kind: KWOKNodeClass, name: default}
+                      expireAfter: %s
                       requirements: []
                 """
-                        .formatted(consolidateAfter, generation));
+                        .formatted(consolidateAfter, generation, expireAfter));
     }
 
     /** Only Karpenter removes the finalizers of its nodes. */
@@ -230,7 +234,7 @@ final class ControllerTwinsKT {
     }
 
     @ParameterizedTest
-    @CsvSource({"Off, BESIDE_CONTROLLERS", "Required, BESIDE_CONTROLLERS", "Enforce, AS_SHIPPED"})
+    @CsvSource({"Off, AS_SHIPPED", "Required, AS_SHIPPED", "Enforce, IGNORES_CONTROLLERS"})
     void consolidationWaitsForRoomBesideTheOtherCopy(Mode mode, Installed.Variant variant) {
         Tenant tenant = Tenant.of(cluster, variant, mode);
         String full = cluster.addNodes("a", 1).getFirst();
@@ -261,5 +265,90 @@ final class ControllerTwinsKT {
 
         cluster.await(() -> bought().isEmpty(), PATIENCE, "the node is consolidated");
         tenant.in().awaitServing(1);
+    }
+
+    /**
+     * Returns a database in three zones, on Karpenter's nodes, whose members are older than
+     * Holdfast's label.
+     */
+    private Tenant olderThanItsLabel(Mode mode) {
+        Tenant tenant = tenant(Mode.Off);
+        cluster.addNetworkDisks("network", Duration.ZERO);
+        startKarpenter();
+        for (String zone : List.of("a", "b", "c")) {
+            tenant.in()
+                    .apply(
+                            "---%n{apiVersion: v1, kind: Pod, metadata: {name: buyer-%1$s, labels: {app: buyer}}, spec: {nodeSelector: {%2$s: %1$s}, containers: [{name: main, image: web, resources: {requests: {cpu: '4'}}}]}}"
+                                    .formatted(zone, Tenant.ZONE));
+        }
+        tenant.in().awaitServing(3);
+        tenant.in().kubectl("delete", "pods", "-l", "app=buyer").orThrow();
+        tenant.createDatabase(3, 1, "network");
+        tenant.in().awaitServing(3);
+        assertThat(zones(tenant)).isEqualTo(3);
+        cluster.kubectl(
+                        "label",
+                        "--overwrite",
+                        "namespace",
+                        tenant.namespace(),
+                        "holdfast.dev/protect=" + mode)
+                .orThrow();
+        if (mode == Mode.Enforce) {
+            List.of("db-0", "db-1", "db-2").forEach(pod -> tenant.awaitHints(pod, "both"));
+        }
+        return tenant;
+    }
+
+    private long zones(Tenant tenant) {
+        List<String> used = used(tenant);
+        return boughtNodes().stream()
+                .filter(node -> used.contains(node.getMetadata().getName()))
+                .map(node -> node.getMetadata().getLabels().get(Tenant.ZONE))
+                .distinct()
+                .count();
+    }
+
+    private void awaitNewNodes(Tenant tenant, List<String> old) {
+        cluster.await(
+                () -> Collections.disjoint(bought(), old) && zones(tenant) == 3,
+                PATIENCE.multipliedBy(2),
+                "the members run on new nodes in three zones");
+        tenant.in().awaitServing(3);
+    }
+
+    @Test
+    void withoutHoldfastConsolidationPacksADatabase() {
+        Tenant tenant = olderThanItsLabel(Mode.Off);
+
+        applyPool("first", "0s");
+
+        cluster.await(() -> bought().size() == 1, PATIENCE, "one node is left");
+        tenant.in().awaitServing(3);
+        assertThat(zones(tenant)).isOne();
+    }
+
+    @Test
+    void membersWithoutConstraintsStaySpreadAndTheirDriftedNodesAreReplaced() {
+        Tenant tenant = olderThanItsLabel(Mode.Enforce);
+        List<String> old = used(tenant);
+        assertThat(tenant.in().kubectl("get", "dpp", "-o=yaml").output())
+                .contains("SpreadConstraintsMissing");
+
+        applyPool("first", "0s");
+        cluster.staysSo(() -> used(tenant).equals(old), CONSOLIDATION, "no member moves");
+        applyPool("second", "0s");
+
+        awaitNewNodes(tenant, old);
+        List.of("db-0", "db-1", "db-2")
+                .forEach(pod -> tenant.awaitHints(pod, "cluster-autoscaler"));
+        cluster.staysSo(() -> zones(tenant) == 3, CONSOLIDATION, "the constraints keep the spread");
+    }
+
+    @Test
+    void theNodesOfMembersWithTheHintStillExpire() {
+        expireAfter = "90s";
+        Tenant tenant = olderThanItsLabel(Mode.Enforce);
+
+        awaitNewNodes(tenant, used(tenant));
     }
 }

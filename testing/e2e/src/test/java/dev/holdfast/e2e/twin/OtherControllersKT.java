@@ -30,7 +30,7 @@ final class OtherControllersKT {
     }
 
     private Tenant tenant(Mode mode) {
-        return Tenant.of(cluster, Installed.Variant.BESIDE_CONTROLLERS, mode);
+        return Tenant.of(cluster, Installed.Variant.AS_SHIPPED, mode);
     }
 
     /** Returns the refusal of a dry run of the descheduler's eviction, or an empty text. */

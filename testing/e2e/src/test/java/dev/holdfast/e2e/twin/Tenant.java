@@ -42,6 +42,10 @@ record Tenant(Cluster cluster, Installed holdfast, Namespaced in, String namespa
      * anti-affinity of its chart.
      */
     void createDatabase(int replicas, int cores) {
+        createDatabase(replicas, cores, Twins.ZONAL);
+    }
+
+    void createDatabase(int replicas, int cores, String storageClass) {
         String software = replicas == 1 ? "postgresql" : "etcd";
         String labels =
                 "app.kubernetes.io/instance: db, app.kubernetes.io/managed-by: Helm, helm.sh/chart: %1$s-1.0.0, app.kubernetes.io/name: %1$s, app.kubernetes.io/component: %2$s"
@@ -49,7 +53,9 @@ record Tenant(Cluster cluster, Installed holdfast, Namespaced in, String namespa
         String apart =
                 "affinity: {podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1, podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {%s}}}}]}}"
                         .formatted(labels);
-        createStatefulSet("db", replicas, labels, "bitnami/" + software, cores, apart);
+        in.apply(
+                statefulSet("db", replicas, labels, "bitnami/" + software, cores, apart)
+                        .replace("storageClassName: zonal", "storageClassName: " + storageClass));
     }
 
     /** Creates a StatefulSet whose pods each have a volume with copies on these nodes. */
@@ -73,25 +79,29 @@ record Tenant(Cluster cluster, Installed holdfast, Namespaced in, String namespa
 
     void createStatefulSet(
             String name, int replicas, String labels, String image, int cores, String podSpec) {
-        in.apply(
-                """
-                apiVersion: apps/v1
-                kind: StatefulSet
-                metadata: {name: %1$s}
-                spec:
-                  replicas: %2$d
-                  podManagementPolicy: Parallel
-                  selector: {matchLabels: {%3$s}}
-                  template:
-                    metadata: {labels: {%3$s}}
-                    spec:
-                      containers: [{name: main, image: '%4$s:1', resources: {requests: {cpu: '%5$d'}}, volumeMounts: [{name: data, mountPath: /data}]}]
-                      %6$s
-                  volumeClaimTemplates:
-                  - metadata: {name: data}
-                    spec: {accessModes: [ReadWriteOnce], storageClassName: zonal, resources: {requests: {storage: 1Gi}}}
-                """
-                        .formatted(name, replicas, labels, image, cores, podSpec));
+        in.apply(statefulSet(name, replicas, labels, image, cores, podSpec));
+    }
+
+    private static String statefulSet(
+            String name, int replicas, String labels, String image, int cores, String podSpec) {
+        return """
+        apiVersion: apps/v1
+        kind: StatefulSet
+        metadata: {name: %1$s}
+        spec:
+          replicas: %2$d
+          podManagementPolicy: Parallel
+          selector: {matchLabels: {%3$s}}
+          template:
+            metadata: {labels: {%3$s}}
+            spec:
+              containers: [{name: main, image: '%4$s:1', resources: {requests: {cpu: '%5$d'}}, volumeMounts: [{name: data, mountPath: /data}]}]
+              %6$s
+          volumeClaimTemplates:
+          - metadata: {name: data}
+            spec: {accessModes: [ReadWriteOnce], storageClassName: zonal, resources: {requests: {storage: 1Gi}}}
+        """
+                .formatted(name, replicas, labels, image, cores, podSpec);
     }
 
     /** Writes an enforced policy by which an app's only pod must run beside a copy. */

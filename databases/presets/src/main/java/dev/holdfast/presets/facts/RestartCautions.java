@@ -1,10 +1,10 @@
-package dev.holdfast.operations.restart;
+package dev.holdfast.presets.facts;
 
-import dev.holdfast.cluster.document.Field;
-import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.fit.Successor;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.Printable;
+import dev.holdfast.policy.document.ValuePath;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.replica.HostData;
 import dev.holdfast.status.Wording;
@@ -13,52 +13,64 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.pod.HostPathVolume;
-import dev.holdfast.whatif.WayHome;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Finds the reasons not to restart a pod that only a person can weigh. {@code holdfast move
- * --to-copies} warns of them, and with {@code --unattended} it skips the pod.
+ * --to-copies} warns of them, and with {@code --unattended} it skips the pod. So does the leader
+ * when it moves a member although nobody asked for that.
+ *
+ * @param unready the pods that are not Ready after an earlier restart of this kind
+ * @param namesOthers whether the reader may learn the names of pods in other namespaces
  */
-final class RestartCautions {
-    private RestartCautions() {}
+public record RestartCautions(
+        ClusterView view, PresetResources resources, List<PodState> unready, boolean namesOthers) {
+    private static final WorkloadAnnotation OPT_OUT =
+            new WorkloadAnnotation(WellKnown.MOVE_TO_COPIES);
+    private static final ValuePath LABEL =
+            ValuePath.of("metadata.labels['" + WellKnown.MOVE_TO_COPIES + "']");
 
-    /** Returns each reason as a clause about the pod, as the cluster has that pod now. */
-    static List<String> of(Situation cluster, PodState planned, MissedRestarts missed) {
-        ClusterView view = cluster.view();
+    /**
+     * Returns each reason as a clause about the pod, as the view has that pod now.
+     *
+     * @param mayGoTo tests whether its next pod may get the node of a name
+     */
+    public List<String> of(PodState planned, Predicate<String> mayGoTo) {
         PodState pod =
                 Optional.ofNullable(view.pod(planned.namespace(), planned.name())).orElse(planned);
         return Stream.of(
-                        optOut(cluster, pod).stream(),
+                        optOut(pod).stream(),
                         hints(pod),
                         needsOfNode(view, pod).stream(),
                         pendingUpdate(view, pod).stream(),
-                        doubtfulNodes(cluster, pod, missed))
+                        doubtfulNodes(pod, mayGoTo))
                 .flatMap(clauses -> clauses)
                 .toList();
     }
 
     /** Whoever wrote the key wanted no restart, so a misspelt value and a label count, too. */
-    private static Optional<String> optOut(Situation cluster, PodState pod) {
-        // The workload's annotation wins over the pod's, because it can be changed without a
-        // restart.
-        Optional<String> annotation =
-                ofStatefulSet(cluster, pod, WellKnown.MOVE_TO_COPIES)
-                        .or(() -> ofDeployment(cluster, pod, "annotations"))
-                        .or(() ->
-                                Optional.ofNullable(
-                                        pod.annotations().get(WellKnown.MOVE_TO_COPIES)));
+    private Optional<String> optOut(PodState pod) {
         Stream<String> labels =
                 Stream.of(
-                                ofStatefulSet(cluster, pod, StatefulSetState.MOVE_TO_COPIES_LABEL),
-                                ofDeployment(cluster, pod, "labels"),
+                                StatefulSetState.of(view, pod)
+                                        .map(set ->
+                                                set.template()
+                                                        .annotations()
+                                                        .get(
+                                                                StatefulSetState
+                                                                        .MOVE_TO_COPIES_LABEL)),
+                                Workload.deployment(resources, pod)
+                                        .map(LABEL::read)
+                                        .map(String::valueOf),
                                 Optional.ofNullable(pod.labels().get(WellKnown.MOVE_TO_COPIES)))
                         .flatMap(Optional::stream);
         return Stream.concat(
-                        annotation
+                        OPT_OUT
+                                .of(view, resources, pod)
                                 .filter(RestartCautions::optsOut)
                                 .map(value -> optOutText("annotation", value))
                                 .stream(),
@@ -78,22 +90,6 @@ final class RestartCautions {
                         WellKnown.MOVE_TO_COPIES,
                         Printable.escape(value),
                         value.equals("false") ? "" : ", and every value but true opts out");
-    }
-
-    private static Optional<String> ofStatefulSet(Situation cluster, PodState pod, String key) {
-        return StatefulSetState.of(cluster.view(), pod)
-                .map(set -> set.template().annotations().get(key));
-    }
-
-    private static Optional<String> ofDeployment(Situation cluster, PodState pod, String map) {
-        return Workload.deployment(cluster.resources(), pod)
-                .map(deployment ->
-                        Field.root(deployment)
-                                .at("metadata")
-                                .at(map)
-                                .at(WellKnown.MOVE_TO_COPIES)
-                                .value())
-                .map(String::valueOf);
     }
 
     private static Stream<String> hints(PodState pod) {
@@ -127,16 +123,15 @@ final class RestartCautions {
      * The node may be why the other pod does not start, and would take down one more application at
      * each run.
      */
-    private static Stream<String> doubtfulNodes(
-            Situation cluster, PodState pod, MissedRestarts missed) {
-        return missed.unready(cluster.view()).stream()
-                .filter(other ->
-                        other.node()
-                                .filter(node ->
-                                        WayHome.mayGoTo(cluster.view(), pod, node, cluster.now()))
-                                .isPresent())
+    private Stream<String> doubtfulNodes(PodState pod, Predicate<String> mayGoTo) {
+        return unready.stream()
+                .filter(other -> other.node().filter(mayGoTo).isPresent())
                 .map(other ->
                         "it may start on %s, where %s is not Ready after an earlier restart; repair that pod, or cordon the node"
-                                .formatted(other.node().orElseThrow(), other.key()));
+                                .formatted(
+                                        other.node().orElseThrow(),
+                                        namesOthers || other.namespace().equals(pod.namespace())
+                                                ? other.key()
+                                                : "a pod of another namespace"));
     }
 }
