@@ -113,20 +113,21 @@ public final class RoomWebhooks {
             Function<AdmissionReview, CompletableFuture<WebhookAnswer>> next) {
         try {
             AdmissionReview review = AdmissionReview.read(body, GuardWebhooks.BINDING);
-            return bindingOf(review, ours)
+            if (review.dryRun() || !(views.get() instanceof ViewState.Ready(ClusterView view))) {
+                return next.apply(review);
+            }
+            return bindingOf(review, ours, view)
                     .filter(nodes::concerns)
-                    .map(binding -> judge(review, binding, () -> next.apply(review)))
+                    .map(binding -> judge(review, binding, view, () -> next.apply(review)))
                     .orElseGet(() -> next.apply(review));
         } catch (BadReview e) {
             return CompletableFuture.completedFuture(WebhookAnswer.badRequest(e));
         }
     }
 
-    /** Returns the binding of a review, or empty if it is a dry run or its node is not known. */
-    private Optional<SharedNodes.Binding> bindingOf(AdmissionReview review, boolean ours) {
-        if (review.dryRun() || !(views.get() instanceof ViewState.Ready(ClusterView view))) {
-            return Optional.empty();
-        }
+    /** Returns the binding of a review, or empty if its node is not known. */
+    private static Optional<SharedNodes.Binding> bindingOf(
+            AdmissionReview review, boolean ours, ClusterView view) {
         String uid = review.object().at("/metadata/uid").asString("");
         return Optional.ofNullable(view.node(review.object().at("/target/name").asString("")))
                 .map(node ->
@@ -137,11 +138,12 @@ public final class RoomWebhooks {
     private CompletableFuture<WebhookAnswer> judge(
             AdmissionReview review,
             SharedNodes.Binding binding,
+            ClusterView view,
             Supplier<CompletableFuture<WebhookAnswer>> next) {
         @SuppressWarnings("FutureReturnValueIgnored") // The inner one is composed below.
         CompletableFuture<CompletableFuture<WebhookAnswer>> step =
                 CompletableFuture.supplyAsync(
-                                () -> nodes.refusal(binding), Thread::startVirtualThread)
+                                () -> nodes.refusal(binding, view), Thread::startVirtualThread)
                         .exceptionally(_ -> Optional.empty())
                         .completeOnTimeout(
                                 Optional.empty(),

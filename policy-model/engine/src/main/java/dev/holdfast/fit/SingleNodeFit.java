@@ -37,6 +37,14 @@ public final class SingleNodeFit {
         return hasRoom(pod, pod.needs().requests()) && !fit.conflicts(pod, node);
     }
 
+    /** Whether a pod fits, and leaves a share of each resource that it requests free. */
+    public boolean fitsWithSpare(PodState pod, double share) {
+        Map<String, Long> requests = new HashMap<>(pod.needs().requests());
+        requests.replaceAll((resource, amount) ->
+                amount + (long) (share * node.allocatable().getOrDefault(resource, 0L)));
+        return hasRoom(pod, requests) && !fit.conflicts(pod, node);
+    }
+
     /**
      * Whether a new pod takes a resource or a port that a nominated pod needs, or repels that pod.
      */

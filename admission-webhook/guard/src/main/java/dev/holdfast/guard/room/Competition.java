@@ -53,6 +53,9 @@ final class Competition {
     /** How many pods another scheduler may bind while one binding of ours is stored. */
     private static final int LATER_PODS = 4;
 
+    /** The share of a node that is left to pods which bypass the schedulers. */
+    private static final double SPARE = 0.25;
+
     /** Covers timestamps in whole seconds, and the clocks of several API servers. */
     private static final long CLOCK_TOLERANCE_SECONDS = 2;
 
@@ -66,6 +69,7 @@ final class Competition {
     private final NodeSnapshot snapshot;
     private final SingleNodeFit fit;
     private final SingleNodeFit withOurPod;
+    private final SingleNodeFit worstCase;
     private final Instant start;
     private final boolean yields;
     private final List<Occupant> awaitedPods;
@@ -91,7 +95,7 @@ final class Competition {
                 unbound.arrivedAfter(snapshot.takenAt()).stream()
                         .filter(other -> yields && isFeasible(other));
         List<Occupant> mayCome = NodeSnapshot.union(competing, latecomers);
-        SingleNodeFit worstCase =
+        this.worstCase =
                 mayCome.isEmpty()
                         ? fit
                         : new SingleNodeFit(
@@ -99,7 +103,7 @@ final class Competition {
         boolean fitsNow = fit.fits(pod.pod());
         boolean fitsAtWorst = worstCase.fits(pod.pod());
         this.awaitedPods = fitsNow && !fitsAtWorst ? competing : List.of();
-        this.awaitsQuiet = fitsNow && yields && (!fitsAtWorst || takesRoomOfLaterPods(worstCase));
+        this.awaitsQuiet = fitsNow && yields && (!fitsAtWorst || takesRoomOfLaterPods());
     }
 
     NodeSnapshot snapshot() {
@@ -127,6 +131,11 @@ final class Competition {
     /** Whether room is so scarce that a list from the API server's cache must not decide. */
     boolean isTight() {
         return isUndecided() || awaitsQuiet;
+    }
+
+    /** Whether a quarter of the node stays free, even if all competing pods come to it. */
+    boolean leavesPlenty() {
+        return !isTight() && worstCase.fitsWithSpare(pod.pod(), SPARE);
     }
 
     /** Whether the binding must wait, and then be judged by a new snapshot. */
@@ -215,7 +224,7 @@ final class Competition {
      * Whether this pod takes room that the next few pods would need. They do not exist yet, so this
      * pod, the node's pods and the latest new pods serve as examples.
      */
-    private boolean takesRoomOfLaterPods(SingleNodeFit worstCase) {
+    private boolean takesRoomOfLaterPods() {
         Set<Map<String, Long>> tried = new HashSet<>();
         return Stream.of(
                         List.of(pod), snapshot.pods(), unbound.arrivedAfter(start.minus(MAX_YIELD)))

@@ -50,7 +50,7 @@ public final class SharedNodes {
     private final Pods current;
     private final InstantSource time;
     private final Consumer<Duration> sleep;
-    private final SharedSnapshots firstSnapshots;
+    private final RememberedLists lists = new RememberedLists();
 
     /** By the uid of a refused pod, a hash of the pods that had taken its room. */
     private final SequencedMap<String, Integer> refusals = new LinkedHashMap<>();
@@ -94,7 +94,6 @@ public final class SharedNodes {
         this.current = current;
         this.time = time;
         this.sleep = sleep;
-        this.firstSnapshots = new SharedSnapshots(node -> listed(node, true), time, sleep);
     }
 
     /** Whether {@link #refusal} may have anything to say. This reads nothing. */
@@ -102,14 +101,35 @@ public final class SharedNodes {
         return binding.ours || !reservationsOn(binding.node, true).isEmpty();
     }
 
-    /** Returns why the pod must not be bound now. It may block for 2.5 s, and for some reads. */
-    public Optional<ReasonCode> refusal(Binding binding) {
+    /**
+     * Forgets what is too old. Call it a few times a second.
+     *
+     * @param watching whether the watch of unbound pods is established
+     */
+    public void tick(boolean watching) {
+        Instant now = time.instant();
+        lists.expire(now);
+        unbound.departures().expire(now);
+        if (!watching) {
+            unbound.departures().missed(now);
+        }
+    }
+
+    /**
+     * Returns why the pod must not be bound now. It may block for 2.5 s, and for some reads.
+     *
+     * @param view tells which nodes the pods of the watched namespaces have got
+     */
+    public Optional<ReasonCode> refusal(Binding binding, ClusterView view) {
         try {
             Optional<Occupant> pod = findPod(binding.namespace, binding.name, binding.uid);
             if (pod.isEmpty() || unbound.isOurs(pod.get()) != binding.ours) {
                 return Optional.empty();
             }
             assumed.forgetBinding(pod.get().pod());
+            if (binding.ours && admitsWithoutList(pod.get(), binding.node, view)) {
+                return Optional.empty();
+            }
             return binding.ours
                     ? decideInTurn(pod.get(), binding.node)
                     : admit(pod.get(), withAssumedPods(listed(binding.node, false)));
@@ -128,12 +148,56 @@ public final class SharedNodes {
                 : current.named(namespace, name);
     }
 
-    /** A node with plenty of room costs a share of one list from the API server's cache. */
+    /**
+     * Allows a binding if the node has plenty of room, even with every pod that may have come since
+     * its last list. A single unseen pod could hold a host port or repel this pod.
+     */
+    private synchronized boolean admitsWithoutList(Occupant pod, NodeState node, ClusterView view) {
+        Instant now = time.instant();
+        boolean admits =
+                pod.pod().needs().hostPorts().isEmpty()
+                        && pod.pod().needs().antiAffinity().isEmpty()
+                        && remembered(node, view, now)
+                                .filter(snapshot -> snapshot.reservations().isEmpty())
+                                .map(this::withAssumedPods)
+                                .filter(snapshot ->
+                                        new Competition(unbound, pod, snapshot, now).leavesPlenty())
+                                .isPresent();
+        if (admits) {
+            assumed.assume(pod.pod(), node.name(), AssumedPods.Stage.ADMITTED, now);
+        }
+        return admits;
+    }
+
+    private Optional<NodeSnapshot> remembered(NodeState node, ClusterView view, Instant now) {
+        return lists.of(node.name(), now)
+                .flatMap(listed -> {
+                    // Read first, so that a pod that is bound meanwhile is in one of the two.
+                    List<UnboundPods.Pending> pending = unbound.all();
+                    return unbound.departures()
+                            .since(listed.at())
+                            .map(left -> left.stream().filter(other -> mayBeOn(node, other, view)))
+                            .map(left -> union(listed.pods(), left))
+                            .map(pods ->
+                                    new NodeSnapshot(
+                                            node, now, pending, reservationsOn(node), pods));
+                });
+    }
+
+    private static boolean mayBeOn(NodeState node, Occupant left, ClusterView view) {
+        return Optional.ofNullable(view.pod(left.pod().namespace(), left.pod().name()))
+                .filter(watched -> watched.uid().equals(left.uid()))
+                .flatMap(PodState::node)
+                .map(node.name()::equals)
+                .orElseGet(() -> left.mayUse(node));
+    }
+
+    /** Unless room is tight, this costs one list from the API server's cache. */
     private Optional<ReasonCode> decideInTurn(Occupant pod, NodeState node) throws IOException {
         Instant start = time.instant();
-        NodeSnapshot first = firstSnapshots.of(node);
+        NodeSnapshot first = listed(node, true);
         Competition competition;
-        // The bindings that share the snapshot must count one another.
+        // Bindings that arrive together must count one another.
         synchronized (this) {
             competition = new Competition(unbound, pod, withAssumedPods(first), start);
             if (!competition.isTight()) {
@@ -152,15 +216,15 @@ public final class SharedNodes {
 
     /** Returns a snapshot without the pods whose bindings this instance has just allowed. */
     private NodeSnapshot listed(NodeState node, boolean cached) throws IOException {
-        return new NodeSnapshot(
-                node,
-                time.instant(),
-                unbound.all(),
-                Stream.concat(
-                                reservationsOn(node, true).stream(),
-                                reservationsOn(node, false).stream())
-                        .toList(),
-                current.on(node.name(), cached));
+        NodeSnapshot snapshot =
+                new NodeSnapshot(
+                        node,
+                        time.instant(),
+                        unbound.all(),
+                        reservationsOn(node),
+                        current.on(node.name(), cached));
+        lists.put(node.name(), new RememberedLists.Listed(snapshot.takenAt(), snapshot.pods()));
+        return snapshot;
     }
 
     private NodeSnapshot withAssumedPods(NodeSnapshot listed) {
@@ -287,6 +351,12 @@ public final class SharedNodes {
     private List<ReservedRoom.Reservation> reservationsOn(NodeState node, boolean ours) {
         return reservedRoom.reservations(ours).stream()
                 .filter(reservation -> reservation.node().equals(node.name()))
+                .toList();
+    }
+
+    private List<ReservedRoom.Reservation> reservationsOn(NodeState node) {
+        return Stream.concat(
+                        reservationsOn(node, true).stream(), reservationsOn(node, false).stream())
                 .toList();
     }
 }

@@ -35,6 +35,7 @@ public final class UnboundPods {
     private final SequencedMap<String, Pending> byKey = new LinkedHashMap<>();
     private final Map<String, Integer> sizeByNamespace = new HashMap<>();
     private final Deque<Pending> arrivals = new ArrayDeque<>();
+    private final Departures departures = new Departures();
     private int totalSize;
 
     /**
@@ -66,7 +67,7 @@ public final class UnboundPods {
         if (!pod.pod().isPending()
                 || pod.attempt() == Occupant.Attempt.GATED
                 || size > MAX_POD_SIZE) {
-            remove(key);
+            forget(key);
             return;
         }
         Optional<Pending> before = find(key, pod.uid());
@@ -76,14 +77,14 @@ public final class UnboundPods {
                         .orElseGet(time::instant);
         Pending pending = new Pending(pod, since, size);
         if (before.isEmpty()) {
-            remove(key);
+            forget(key);
             noteArrival(pending);
         }
         byKey.putLast(key, pending);
         addSize(pending.namespace(), size - before.map(Pending::size).orElse(0));
         reservedRoom.changed(before.map(Pending::pod), pod, isOurs(pod));
         while (totalSize > MAX_TOTAL_SIZE) {
-            remove(oldestOfLargestBacklog());
+            forget(oldestOfLargestBacklog());
         }
     }
 
@@ -122,11 +123,23 @@ public final class UnboundPods {
 
     /** Takes note that the pod {@code namespace/name} is bound or gone. */
     public synchronized void remove(String key) {
+        if (!byKey.containsKey(key)) {
+            departures.missed(time.instant());
+        }
+        forget(key);
+    }
+
+    private void forget(String key) {
         @Nullable Pending removed = byKey.remove(key);
         if (removed != null) {
             addSize(removed.namespace(), -removed.size);
             reservedRoom.left(removed.pod);
+            departures.add(removed, time.instant());
         }
+    }
+
+    Departures departures() {
+        return departures;
     }
 
     boolean isOurs(Occupant pod) {

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Forced orders of two schedulers on one node of 16 cores. Pods whose names begin with db are ours.
@@ -46,6 +47,7 @@ final class SharedNodesTest implements SharedNodes.Pods {
     private Runnable meanwhile = () -> {};
     private Runnable duringList = () -> {};
     private Duration slept = Duration.ZERO;
+    private ClusterView view = ClusterView.EMPTY;
     private boolean away;
     private int lists;
 
@@ -143,7 +145,7 @@ final class SharedNodesTest implements SharedNodes.Pods {
         var binding =
                 new SharedNodes.Binding(
                         "ns", pod.pod().name(), pod.uid(), NODE, unbound.isOurs(pod));
-        return nodes.concerns(binding) ? nodes.refusal(binding) : Optional.empty();
+        return nodes.concerns(binding) ? nodes.refusal(binding, view) : Optional.empty();
     }
 
     private void pass(Duration time) {
@@ -251,7 +253,7 @@ final class SharedNodesTest implements SharedNodes.Pods {
 
     @Test
     void filterClosesTheNodeOnlyToThoseWhoWouldBeRefused() {
-        ClusterView view = ClusterView.EMPTY.apply(new Change.NodePut(NODE));
+        view = ClusterView.EMPTY.apply(new Change.NodePut(NODE));
         bound.addAll(List.of(victim(), pod("other", 2, 9)));
         preempting(pod("web", 10, 5));
         pass(Duration.ofSeconds(1));
@@ -415,7 +417,8 @@ final class SharedNodesTest implements SharedNodes.Pods {
         unschedulable(pod("web", 15, 0));
         created(pod("db", 2, 0));
 
-        assertThat(nodes.refusal(new SharedNodes.Binding("ns", "db", "", tainted, true))).isEmpty();
+        assertThat(nodes.refusal(new SharedNodes.Binding("ns", "db", "", tainted, true), view))
+                .isEmpty();
         assertThat(slept.isPositive()).isEqualTo(waits);
     }
 
@@ -492,7 +495,7 @@ final class SharedNodesTest implements SharedNodes.Pods {
         pass(Duration.ofSeconds(seconds));
         Occupant db = pod("db", 10, priority);
 
-        ClusterView view = ClusterView.EMPTY.apply(new Change.NodePut(NODE));
+        view = ClusterView.EMPTY.apply(new Change.NodePut(NODE));
         assertThat(nodes.reservedAgainst(created(db).pod(), view, Set.of()).contains("n"))
                 .isEqualTo(reserved);
         assertThat(ask(db))
@@ -535,11 +538,96 @@ final class SharedNodesTest implements SharedNodes.Pods {
 
     @Test
     void aPodThatTheWatchLacksIsKeptFromAReservedNodeWithoutTheApiServer() {
-        ClusterView view = ClusterView.EMPTY.apply(new Change.NodePut(NODE));
+        view = ClusterView.EMPTY.apply(new Change.NodePut(NODE));
         preempting(pod("web", 10, 5));
         away = true;
 
         assertThat(nodes.reservedAgainst(pod("db", 10, 0).pod(), view, Set.of("victim")))
                 .containsExactly("n");
+    }
+
+    /** Has the node listed, and lets the time pass for which that pod is assumed. */
+    private void listOnce() {
+        Occupant first = created(pod("db-first", 1, 0));
+        assertThat(ask(first)).isEmpty();
+        bind(first);
+        pass(Duration.ofSeconds(5));
+        lists = 0;
+    }
+
+    /** Small pods keep a binding from waiting for pods that do not exist yet. */
+    private void bindSmallPods(String prefix, int count) {
+        IntStream.range(0, count).forEach(i -> bind(created(pod(prefix + i, 1, 0))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"web, 10, 0", "web, 11, 1", "db, 10, 0", "db, 11, 1"})
+    void aNodeIsListedAgainOnlyIfItMayBeOverThreeQuartersFull(String prefix, int since, int reads) {
+        listOnce();
+        bindSmallPods(prefix, since);
+        pass(Duration.ofSeconds(5));
+
+        assertThat(ask(created(pod("db", 1, 0)))).isEmpty();
+        assertThat(lists > 0).isEqualTo(reads > 0);
+    }
+
+    @Test
+    void aRememberedListDoesNotHideThatAnotherSchedulerHasFilledTheNode() {
+        listOnce();
+        Occupant db = created(pod("db", 1, 0));
+        bindSmallPods("web", 15);
+
+        assertThat(ask(db)).contains(ReasonCode.ROOM_TAKEN);
+    }
+
+    @Test
+    void bindingsThatNeededNoListCountTogether() {
+        listOnce();
+        List<Occupant> ours =
+                IntStream.range(0, 12).mapToObj(i -> created(pod("db" + i, 1, 0))).toList();
+
+        ours.subList(0, 11).forEach(this::ask);
+        assertThat(lists).isZero();
+        assertThat(ask(ours.getLast())).isEmpty();
+        assertThat(lists).isPositive();
+    }
+
+    @Test
+    void olderPodsThatTheOtherInstanceMayHaveAdmittedCount() {
+        listOnce();
+        IntStream.range(0, 10).forEach(i -> created(pod("db" + i, 1, 0)));
+        pass(Duration.ofSeconds(1));
+        Occupant db = created(pod("db", 1, 0));
+        bindSmallPods("web", 5);
+
+        assertThat(ask(db)).contains(ReasonCode.ROOM_TAKEN);
+    }
+
+    @Test
+    void aPodThatTheViewShowsOnAnotherNodeDoesNotCount() {
+        listOnce();
+        Occupant large = created(pod("db-large", 14, 0));
+        unbound.remove(large.pod().key());
+        view = view.apply(new Change.PodPut(large.pod().with(its -> its.node = Optional.of("m"))));
+
+        assertThat(ask(created(pod("db", 1, 0)))).isEmpty();
+        assertThat(lists).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"old list", "broken watch", "unknown pod", "reservation", "host port"})
+    void anEmptyNodeIsListedAgainWhereMemoryCannotTell(String cause) {
+        listOnce();
+        switch (cause) {
+            case "old list" -> pass(RememberedLists.LIFETIME);
+            case "broken watch" -> nodes.tick(false);
+            case "unknown pod" -> unbound.remove("ns/too-large-to-be-kept");
+            case "reservation" -> preempting(pod("web", 1, 5));
+            default -> {}
+        }
+        Occupant db = cause.equals("host port") ? pod("db", 1, 0, "/TCP/80") : pod("db", 1, 0);
+
+        assertThat(ask(created(db))).isEmpty();
+        assertThat(lists).isOne();
     }
 }

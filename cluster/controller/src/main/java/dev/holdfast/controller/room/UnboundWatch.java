@@ -89,6 +89,7 @@ public final class UnboundWatch implements AutoCloseable {
     }
 
     private void readNext() {
+        nodes.tick(watch.isWatching());
         cleared.nextToRead()
                 .ifPresent(node -> {
                     try {
