@@ -141,3 +141,20 @@ spec:
                           reason: {type: string}
               region: {type: string}
               zone: {type: string}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: settings.longhorn.io}
+spec:
+  group: longhorn.io
+  scope: Namespaced
+  names: {plural: settings, singular: setting, kind: Setting, listKind: SettingList}
+  versions:
+  - name: v1beta2
+    served: true
+    storage: true
+    schema:
+      openAPIV3Schema:
+        type: object
+        properties:
+          value: {type: string}

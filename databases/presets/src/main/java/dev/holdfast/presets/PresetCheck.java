@@ -130,6 +130,7 @@ public final class PresetCheck {
      */
     private void checkHealthSigns() {
         requireKnownNames(preset.down().stream().map(Preset.Down::when));
+        requireKnownNames(preset.down().stream().flatMap(sign -> sign.afterRestart().stream()));
         preset.out().ifPresent(out -> requireKnownNames(Stream.of(out.when(), out.at())));
         for (Preset.Doubt doubt : preset.doubts()) {
             requireKnownNames(Stream.concat(Stream.of(doubt.when()), doubt.members().stream()));

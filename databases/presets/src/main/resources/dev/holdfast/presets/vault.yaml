@@ -11,6 +11,7 @@ values:
     find: '(?m)(?:^[ \t]*storage[ \t]+"?|"storage"\s{0,9}:\s{0,9}\{\s{0,40}")(\w+)'
   - {argument: ' server -(dev)\b'}
 - {name: consul, from: [{file: *file, find: 'storage[ \t]+"consul"[^}]{0,400}?address[ \t]*=[ \t]*"(?!HOST_IP)([^"]{1,253})"'}]}
+- {name: seal, from: [{file: *file, find: &seal '(?m)^[ \t]*seal[ \t]+"(?!shamir)(\w+)"'}]}
 - {name: sealed, from: [{label: vault-sealed}, {label: openbao-sealed}]}
 # With Raft, a server is Ready once unsealed (vault-helm, server-statefulset.yaml), and gets a snapshot (hashicorp/raft, replication.go).
 unfilled: storage is one of 'file,inmem,dev'
@@ -39,8 +40,8 @@ roles:
       role: {uncertain: {as: Guess, because: its storage was not read}}
   - assumed: Somebody unseals a server that has restarted.
     from:
-    - {file: *file, find: '(?m)^[ \t]*seal[ \t]+"(?!shamir)(\w+)"', is: .+, says: auto-unseal by <value>}
+    - {file: *file, find: *seal, is: .+, says: auto-unseal by <value>}
 down:
-- {when: sealed is 'true', because: it is sealed, despiteReport: true}
+- {when: sealed is 'true', because: it is sealed, despiteReport: true, afterRestart: not seal is known}
 needs:
 - {what: Consul, like: consul, at: consul, when: storage is 'consul'}

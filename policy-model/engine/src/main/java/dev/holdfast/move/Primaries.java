@@ -5,9 +5,8 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.Durability;
 import dev.holdfast.view.PodState;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -15,7 +14,9 @@ import java.util.stream.Stream;
  * writes, and with asynchronous replication it can lose the newest ones.
  */
 public final class Primaries {
-    private static final Set<String> ROLES = Set.of("primary", "master", "leader");
+    private static final Pattern LABEL =
+            Pattern.compile(
+                    "(?i).*((role|component)=(primary|master|(standby.)?leader)|(primary|(vault|openbao)-active)=true)");
 
     private Primaries() {}
 
@@ -55,11 +56,11 @@ public final class Primaries {
                 && group.members().stream().filter(Primaries::isLabelled).count() == 1;
     }
 
-    private static boolean isLabelled(PodState pod) {
+    /** Whether a pod has one of the labels by which charts and operators name a primary. */
+    public static boolean isLabelled(PodState pod) {
         return pod.labels().entrySet().stream()
-                .anyMatch(label ->
-                        label.getKey().toLowerCase(Locale.ROOT).endsWith("role")
-                                && ROLES.contains(label.getValue()));
+                .anyMatch(
+                        label -> LABEL.matcher(label.getKey() + "=" + label.getValue()).matches());
     }
 
     private static boolean isAsynchronous(

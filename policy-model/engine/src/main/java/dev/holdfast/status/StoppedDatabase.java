@@ -8,10 +8,12 @@ import dev.holdfast.view.KnownInitializer;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.StatefulSetState;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +22,12 @@ import java.util.stream.Stream;
  * @param claims the names of those that keep its data, sorted; may be none
  */
 public record StoppedDatabase(List<String> claims) {
+    private static final Pattern WITH_ORDINAL = Pattern.compile(".+-[0-9]+");
+
+    /** The labels on the claims of operators that create their pods themselves. */
+    private static final Set<String> WITHOUT_STATEFUL_SETS =
+            Set.of(KnownInitializer.CLOUD_NATIVE_PG_JOB.databaseKey(), "strimzi.io/cluster");
+
     /** Empty for a database that has members, and where nothing shows that it ever had any. */
     public static Optional<StoppedDatabase> of(ClusterView view, PolicyMembers policy) {
         if (policy.roles().stream().anyMatch(role -> !role.all().isEmpty())) {
@@ -45,23 +53,24 @@ public record StoppedDatabase(List<String> claims) {
     }
 
     /**
-     * Whether only the claims of a database are left. CloudNativePG has no StatefulSet, and its
-     * claims go with its Cluster.
+     * Whether only the claims of a StatefulSet are left. Where an operator or a Deployment creates
+     * the pods, the view does not show whether they are still wanted.
      */
     public static boolean isDeleted(ClusterView view, PolicyMembers policy) {
         String namespace = policy.policy().namespace();
-        return of(view, policy)
-                .filter(stopped ->
-                        view.statefulSets(namespace, policy.policy().spec().selector()).isEmpty()
-                                && stopped.claims.stream()
+        return view.statefulSets(namespace, policy.policy().spec().selector()).isEmpty()
+                && of(view, policy)
+                        .filter(stopped ->
+                                stopped.claims.stream()
                                         .flatMap(name ->
                                                 Stream.ofNullable(view.claim(namespace, name)))
-                                        .noneMatch(claim ->
-                                                claim.labels()
-                                                        .containsKey(
-                                                                KnownInitializer.CLOUD_NATIVE_PG_JOB
-                                                                        .databaseKey())))
-                .isPresent();
+                                        .allMatch(StoppedDatabase::isOfStatefulSet))
+                        .isPresent();
+    }
+
+    private static boolean isOfStatefulSet(ClaimState claim) {
+        return WITH_ORDINAL.matcher(claim.name()).matches()
+                && Collections.disjoint(claim.labels().keySet(), WITHOUT_STATEFUL_SETS);
     }
 
     /** CloudNativePG's claims lack a label of its members, and have those of its initializers. */

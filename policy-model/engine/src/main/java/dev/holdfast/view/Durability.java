@@ -15,6 +15,7 @@ import java.util.Set;
  * @param rolesWithoutWrites the roles whose quorums say nothing about writes, such as the role of
  *     the members that can be elected
  * @param hasPreset whether a preset describes the member, and so knows where it keeps its data
+ * @param afterRestart why the member is down after a restart until a person acts, as a clause
  */
 public record Durability(
         boolean resyncs,
@@ -24,7 +25,8 @@ public record Durability(
         boolean primary,
         Set<String> rolesWithoutWrites,
         Query query,
-        boolean hasPreset) {
+        boolean hasPreset,
+        Optional<String> afterRestart) {
     /** The facts about software that no preset knows. */
     public static final Durability UNKNOWN =
             new Durability(
@@ -35,7 +37,8 @@ public record Durability(
                     false,
                     Set.of(),
                     Query.UNSUPPORTED,
-                    false);
+                    false,
+                    Optional.empty());
 
     /** Which members have a write when the database acknowledges it. */
     public enum Writes {

@@ -39,10 +39,10 @@ public record StatefulSetState(
     public static final String POD = "*";
 
     /**
-     * The template's annotation with the value of the StatefulSet's own label {@link
-     * WellKnown#MOVE_TO_COPIES}. No real annotation has a space in its key.
+     * Begins the template's annotations with the StatefulSet's own labels that opt out of restarts,
+     * such as {@link WellKnown#MOVE_BACK}. No real annotation has a space in its key.
      */
-    public static final String MOVE_TO_COPIES_LABEL = "label " + WellKnown.MOVE_TO_COPIES;
+    public static final String LABEL = "label ";
 
     public StatefulSetState {
         claims = List.copyOf(claims);

@@ -95,7 +95,15 @@ final class ProvingMembersTest extends SixNodes {
     private static Durability resyncing(
             Durability.Writes writes, boolean primary, Durability.Query query) {
         return new Durability(
-                true, Optional.empty(), Optional.empty(), writes, primary, Set.of(), query, true);
+                true,
+                Optional.empty(),
+                Optional.empty(),
+                writes,
+                primary,
+                Set.of(),
+                query,
+                true,
+                Optional.empty());
     }
 
     private void describeAsResyncing(Durability.Query query) {

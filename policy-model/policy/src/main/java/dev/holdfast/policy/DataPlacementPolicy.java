@@ -16,6 +16,8 @@ import java.util.function.Predicate;
  * @param generatedState present if the leader generated the policy and manages it in the cluster;
  *     {@code generated} is then true as well
  * @param formerClaims of a generated one: claims of members that an operator has removed, sorted
+ * @param takenOver it still has the marks of a generated policy, but a person has applied or edited
+ *     it
  */
 public record DataPlacementPolicy(
         String namespace,
@@ -26,7 +28,8 @@ public record DataPlacementPolicy(
         boolean generated,
         Optional<GeneratedState> generatedState,
         List<String> formerClaims,
-        GeneratedRules rules) {
+        GeneratedRules rules,
+        boolean takenOver) {
     /** The API group. */
     public static final String GROUP = "holdfast.dev";
 
@@ -52,7 +55,8 @@ public record DataPlacementPolicy(
                 false,
                 Optional.empty(),
                 List.of(),
-                GeneratedRules.NONE);
+                GeneratedRules.NONE,
+                false);
     }
 
     /** This policy with another spec. */
@@ -66,7 +70,8 @@ public record DataPlacementPolicy(
                 generated,
                 generatedState,
                 formerClaims,
-                rules);
+                rules,
+                takenOver);
     }
 
     /** This policy with other members that are known to be new. */
@@ -80,7 +85,8 @@ public record DataPlacementPolicy(
                 generated,
                 generatedState,
                 formerClaims,
-                rules);
+                rules,
+                takenOver);
     }
 
     /** This policy as one that Holdfast made from what it found. */
@@ -94,7 +100,8 @@ public record DataPlacementPolicy(
                 true,
                 generatedState,
                 formerClaims,
-                rules);
+                rules,
+                takenOver);
     }
 
     /** Returns this policy as one that the leader generated and manages in the cluster. */
@@ -108,7 +115,23 @@ public record DataPlacementPolicy(
                 true,
                 Optional.of(state),
                 formerClaims,
-                rules);
+                rules,
+                takenOver);
+    }
+
+    /** Returns this policy as a generated one that a person has applied or edited. */
+    public DataPlacementPolicy asTakenOver() {
+        return new DataPlacementPolicy(
+                namespace,
+                name,
+                generation,
+                spec,
+                newMembers,
+                generated,
+                generatedState,
+                formerClaims,
+                rules,
+                true);
     }
 
     /** This policy with other claims that an operator has left behind. */
@@ -122,7 +145,8 @@ public record DataPlacementPolicy(
                 generated,
                 generatedState,
                 claims,
-                rules);
+                rules,
+                takenOver);
     }
 
     /** This policy with what its preset knows besides. */
@@ -136,7 +160,8 @@ public record DataPlacementPolicy(
                 generated,
                 generatedState,
                 formerClaims,
-                others);
+                others,
+                takenOver);
     }
 
     /** {@code namespace/name}, unique in a cluster. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -166,5 +167,35 @@ final class CopyPlacesLawTest {
                 .map(found -> found.group(1))
                 .distinct()
                 .toList();
+    }
+
+    @Test
+    void aRemotePodIsToldToWaitForARebuildAndElseGetsThePatchWithItsVolumesName()
+            throws IOException {
+        String remote =
+                cluster(new SplittableRandom(0))
+                        .replace("dataLocality: best-effort", "dataLocality: disabled")
+                        .replace("nodeID: n1, diskID: n1", "nodeID: n2, diskID: n2")
+                        .replace(
+                                "spec: {nodeName: n1, volumes",
+                                "spec: {nodeName: n1, nodeSelector: {kubernetes.io/hostname: n1}, volumes");
+        String rebuilding =
+                """
+                ---
+                {apiVersion: longhorn.io/v1beta2, kind: Replica, metadata: {name: pv-new, namespace: longhorn-system},
+                  spec: {volumeName: pv, nodeID: n4, diskID: n4, active: true, failedAt: '', healthyAt: ''}}
+                """;
+
+        assertThat(ask(remote, "locality", "-n", "shop"))
+                .containsPattern("kubectl .*patch volumes.longhorn.io pv .*best-effort");
+        assertThat(
+                        ask(
+                                remote.replace("numberOfReplicas: 1,", "numberOfReplicas: 2,")
+                                        + rebuilding,
+                                "locality",
+                                "-n",
+                                "shop"))
+                .contains("wait for the copy of PVC data on n4")
+                .doesNotContain("best-effort");
     }
 }

@@ -13,9 +13,17 @@ import dev.holdfast.move.check.MoveDecision;
 import dev.holdfast.operations.TrustedDatabases;
 import dev.holdfast.operations.drain.EvictionGate;
 import dev.holdfast.operations.move.MemberApi.Notes;
+import dev.holdfast.policy.Amount;
 import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.Copies;
+import dev.holdfast.view.Copy;
+import dev.holdfast.view.CopyNeeds;
+import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
+import dev.holdfast.view.VolumeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -34,6 +42,7 @@ final class MemberMoveTest implements MoveEnvironment, EvictionGate.Signs {
 
     private SimulatedMember member = new SimulatedMember(true);
     private Runnable whileAsked = () -> {};
+    private Runnable afterTick = () -> {};
     private boolean agrees = true;
     private long nanos;
     private final EvictionGate gate = new EvictionGate(this);
@@ -94,6 +103,7 @@ final class MemberMoveTest implements MoveEnvironment, EvictionGate.Signs {
                         time -> {
                             nanos += time.toNanos();
                             member.tick();
+                            afterTick.run();
                         });
         return new MemberSteps(member, waiting, _ -> {});
     }
@@ -253,5 +263,53 @@ final class MemberMoveTest implements MoveEnvironment, EvictionGate.Signs {
 
         assertThat(member.pod().orElseThrow().node()).isEqualTo(Optional.of("a1"));
         assertUntouched();
+    }
+
+    @Test
+    void aMoveEndsOnlyWhenTheCopyHasFollowed() throws CommandFailed, Unanswerable {
+        afterTick =
+                () ->
+                        followTo(
+                                "c1",
+                                nanos < Duration.ofMinutes(2).toNanos()
+                                        ? Copy.State.Rebuilding
+                                        : Copy.State.Current);
+
+        assertThat(move()).isEqualTo("c1");
+        assertThat(Duration.ofNanos(nanos)).isBetween(Duration.ofMinutes(2), Duration.ofMinutes(3));
+    }
+
+    @Test
+    void aCopyThatTakesTooLongIsNamedWithTheCommandThatShowsIt() {
+        afterTick = () -> followTo("c1", Copy.State.Rebuilding);
+
+        assertThatThrownBy(this::move)
+                .hasMessageContaining("runs on c1, and its storage system is still copying")
+                .hasMessageEndingWith("holdfast locality -n db");
+    }
+
+    private void followTo(String node, Copy.State state) {
+        if (member.cluster.pod("db-0").node().equals(Optional.of(node))) {
+            var traits =
+                    new Copies.Traits(
+                            false,
+                            "",
+                            false,
+                            false,
+                            CopyNeeds.following("storage", 1),
+                            Optional.empty(),
+                            Map.of());
+            List<Copy> copies = List.of(new Copy("a1", Copy.State.Current), new Copy(node, state));
+            Copies listed = new Copies.Listed(copies, 1, Amount.Word.One, "storage", traits);
+            member.cluster
+                    .put(
+                            new Change.VolumePut(
+                                    new VolumeState(
+                                            "new",
+                                            NodeAffinity.ANYWHERE,
+                                            listed,
+                                            SmallCluster.DRIVER)))
+                    .claim("data-db-0", Map.of(), Optional.of("new"));
+        }
     }
 }

@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 final class PolicyStore {
     private static final String API = Kinds.POLICY.apiVersion();
 
-    /** A typo in a preset must not be stored as nothing. */
     private static final String MANAGER = "holdfast";
 
+    /** A typo in a preset must not be stored as nothing. */
     private static final String OPTIONS = "?fieldManager=" + MANAGER + "&fieldValidation=Strict";
 
     private static final Duration LONGEST_RESTORE = Duration.ofHours(4);

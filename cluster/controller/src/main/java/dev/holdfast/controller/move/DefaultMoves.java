@@ -3,6 +3,7 @@ package dev.holdfast.controller.move;
 import dev.holdfast.controller.move.MoveStep.Wait;
 import dev.holdfast.move.Move;
 import dev.holdfast.move.Primaries;
+import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.presets.facts.MoveWish;
 import dev.holdfast.presets.facts.RestartCautions;
 import dev.holdfast.presets.format.PresetResources;
@@ -49,9 +50,12 @@ final class DefaultMoves {
         this.resources = resources;
     }
 
-    /** Returns what was said about the moves of a policy. Whoever writes moveBack asks for them. */
+    /**
+     * Returns what was said about the moves of a policy. Whoever writes moveBack asks for them, but
+     * not who has only copied it with a generated policy.
+     */
     MoveWish wish(ClusterView view, PolicyMembers policy) {
-        return policy.policy().generated()
+        return policy.policy().generated() || policy.policy().takenOver()
                 ? MoveWish.of(view, resources, policy.policy().namespace(), policy.members())
                 : MoveWish.ASKED;
     }
@@ -76,7 +80,7 @@ final class DefaultMoves {
     }
 
     /** Returns why only a person should make a move, as a clause about the member. */
-    Optional<String> caution(ClusterView view, Move move) {
+    Optional<String> caution(ClusterView view, DataPlacementPolicy policy, Move move) {
         PodState pod = move.pod();
         List<PodState> unready =
                 running.values().stream().flatMap(each -> each.unready.stream()).toList();
@@ -92,7 +96,11 @@ final class DefaultMoves {
                         Stream.of("its Deployment was not read, and may opt out")
                                 .filter(_ ->
                                         pod.deployment().isPresent()
-                                                && Workload.deployment(resources, pod).isEmpty()))
+                                                && Workload.deployment(resources, pod).isEmpty()),
+                        policy.generatedState().stream()
+                                .flatMap(state -> state.unread().stream())
+                                .filter(resource -> resource.contains("."))
+                                .map("Holdfast may not read %s, which may opt out"::formatted))
                 .flatMap(clauses -> clauses)
                 .findFirst();
     }

@@ -173,7 +173,7 @@ final class NextMove {
             return Optional.empty();
         }
         PodState pod = move.pod();
-        return defaults.caution(view, move)
+        return defaults.caution(view, policy.policy(), move)
                 .map(why ->
                         new Wait(
                                 MoveState.NeedsPerson,

@@ -245,8 +245,8 @@ final class StatusAssessment {
             conditions.add(
                     "SpreadConstraintsMissing",
                     Status.True,
-                    "OlderThanPolicy",
-                    "Karpenter could pack these members, because they have no topologySpreadConstraints: %s. While the database needs such a member's node, Holdfast gives the member the hint do-not-disrupt. A restart adds the constraints, and ends the hint"
+                    "KarpenterCouldPack",
+                    "Karpenter could pack these members, because they have no topologySpreadConstraints: %s. While the database needs such a member's node, Holdfast gives the member the hint do-not-disrupt. A member that is older than its policy may get the constraints at its next restart. See which members never do: holdfast explain SpreadConstraintsMissing"
                             .formatted(Wording.names(names)));
         }
     }

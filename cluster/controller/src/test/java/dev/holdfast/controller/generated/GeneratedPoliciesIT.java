@@ -106,20 +106,18 @@ final class GeneratedPoliciesIT extends GeneratingLeader {
     }
 
     @Test
-    void anAnnotationSwitchesMovingBackOnWhereThePolicyIsEnforced() {
+    void anEnforcedPolicyMovesMembersBackUnlessItsWorkloadOptsOut() {
         cluster.pod("kv-0", "a1", ETCD)
                 .change(
                         "kv-0",
                         pod -> pod.owner = Optional.of(new PodState.Owner("StatefulSet", "kv")));
+        annotateStatefulSet(Map.of(WellKnown.MOVE_BACK, "false"));
         lead();
         assertThat(policy().spec().moveBack()).isEmpty();
 
-        cluster.put(
-                new Change.StatefulSetPut(
-                        requireNonNull(cluster.view().owner("ns", "kv"))
-                                .withTemplate(pod ->
-                                        pod.annotations = Map.of(WellKnown.MOVE_BACK, "true"))));
+        annotateStatefulSet(Map.of());
         lead();
+        assertThat(policy().spec().moveBack()).isPresent();
         // As the API server fills in the defaults.
         edit(it -> it.withObject("/spec/moveBack").put("after", "5m").put("maxPerHour", 12));
         lead();
@@ -175,11 +173,14 @@ final class GeneratedPoliciesIT extends GeneratingLeader {
     @Test
     void anEditedPolicyIsThePersonsAndLosesTheMarks() {
         lead();
+        assertThat(policy().spec().moveBack()).isPresent();
         edit(it -> it.withObject("/spec").put("maxWait", "1m"));
+        assertThat(policy().takenOver()).isTrue();
         cluster.owner("kv", 5, ETCD);
         lead();
 
         assertThat(factor()).isEqualTo(3);
+        assertThat(policy().spec().moveBack()).as("which the person did not write").isEmpty();
         assertThat(object().at("/metadata/labels")).isEmpty();
         assertThat(object().at("/metadata/annotations")).isEmpty();
         assertThat(server.policies).hasSize(1);
@@ -356,5 +357,12 @@ final class GeneratedPoliciesIT extends GeneratingLeader {
 
         task.standBy(view());
         assertThat(registry.find("holdfast.generated.left.out").gauges()).isEmpty();
+    }
+
+    private void annotateStatefulSet(Map<String, String> annotations) {
+        cluster.put(
+                new Change.StatefulSetPut(
+                        requireNonNull(cluster.view().owner("ns", "kv"))
+                                .withTemplate(pod -> pod.annotations = annotations)));
     }
 }

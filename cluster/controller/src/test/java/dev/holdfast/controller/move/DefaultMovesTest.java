@@ -67,7 +67,8 @@ final class DefaultMovesTest {
                                                         isPrimary.apply(pod.name()),
                                                         Set.of(),
                                                         Durability.Query.UNSUPPORTED,
-                                                        true)));
+                                                        true,
+                                                        Optional.empty())));
         story.put(
                 new Change.FactsPut(
                         "db",
@@ -95,10 +96,15 @@ final class DefaultMovesTest {
         assertThat(moved()).containsExactly("db-1");
     }
 
-    @Test
-    void aLabelThatNoPresetKnowsKeepsThePrimaryToo() {
+    @ParameterizedTest
+    @CsvSource({
+        "example.org/role, leader",
+        "vault-active, true",
+        "app.kubernetes.io/component, Primary"
+    })
+    void aLabelThatNoPresetKnowsKeepsThePrimaryToo(String key, String value) {
         crowded();
-        story.edit("db-0", pod -> pod.labels = Map.of("app", "db", "example.org/role", "leader"));
+        story.edit("db-0", pod -> pod.labels = Map.of("app", "db", key, value));
 
         story.run(HOUR);
 
@@ -248,7 +254,7 @@ final class DefaultMovesTest {
                                         story.now().plus(DefaultMoves.LONGEST_TURN)),
                                 none))
                 .isEmpty();
-        assertThat(moves.caution(view, move).orElseThrow())
+        assertThat(moves.caution(view, story.members().policy(), move).orElseThrow())
                 .startsWith("it may start on a1, where db/db-0 is not Ready");
     }
 
@@ -260,5 +266,29 @@ final class DefaultMovesTest {
                 of.schedulers,
                 moves,
                 now);
+    }
+
+    @Test
+    void aLabelOptsOutLikeTheAnnotation() {
+        crowded();
+        story.edit("db-2", pod -> pod.labels = Map.of("app", "db", WellKnown.MOVE_BACK, "false"));
+
+        story.run(HOUR);
+
+        assertThat(moved()).isEmpty();
+        assertThat(story.note().reason()).isEqualTo("OptedOut");
+    }
+
+    @Test
+    void aCopyOfAGeneratedPolicyKeepsTheCautions() {
+        story.policy(ON, "replication: {factor: 3}" + GOAL);
+        story.put(new Change.PolicyPut(story.members().policy().asTakenOver()));
+        story.members(List.of("b1", "b2", "c1"));
+        describe(_ -> false, Durability.Writes.ASYNCHRONOUS);
+
+        story.run(HOUR);
+
+        assertThat(moved()).isEmpty();
+        assertThat(story.note().reason()).isEqualTo("NeedsPerson");
     }
 }

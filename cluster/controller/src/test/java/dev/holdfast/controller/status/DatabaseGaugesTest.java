@@ -15,12 +15,15 @@ import dev.holdfast.view.DiskFacts;
 import dev.holdfast.view.PendingPolicy;
 import dev.holdfast.view.database.AcceptedRisks;
 import dev.holdfast.view.database.UnreadObject;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The series of a database follow its status. */
 final class DatabaseGaugesTest extends StatusScene {
@@ -147,18 +150,22 @@ final class DatabaseGaugesTest extends StatusScene {
                 .containsExactly("at_risk", "risk_accepted", "single");
     }
 
-    @Test
-    void aDeletedDatabaseWhosePolicyAndClaimsRemainRaisesNoAlert() {
+    /** An operator or a Deployment may still want pods. */
+    @ParameterizedTest
+    @CsvSource({
+        "data-db-0, team, true",
+        "data-db-0, strimzi.io/cluster, false",
+        "data, team, false"
+    })
+    void aDeletedStatefulSetWhosePolicyAndClaimsRemainRaisesNoAlert(
+            String claim, String label, boolean silent) {
+        Map<String, String> labels = new HashMap<>(Scene.member("db-0", Optional.empty()).labels());
+        labels.put(label, "db");
         ClaimState left =
-                new ClaimState(
-                        "db",
-                        "data-db-0",
-                        Scene.member("db-0", Optional.empty()).labels(),
-                        Optional.of("disk"),
-                        Optional.empty(),
-                        false);
+                new ClaimState("db", claim, labels, Optional.of("disk"), Optional.empty(), false);
 
-        assertThat(statesOf(withMembers().apply(new Change.ClaimPut(left)))).isEmpty();
+        assertThat(statesOf(withMembers().apply(new Change.ClaimPut(left))).isEmpty())
+                .isEqualTo(silent);
     }
 
     @Test

@@ -125,9 +125,10 @@ public final class StatefulSetReader {
                 all.put(key, value);
             }
         }
-        if (statefulSet.at("metadata").at("labels").at(WellKnown.MOVE_TO_COPIES).value()
-                instanceof String value) {
-            all.put(StatefulSetState.MOVE_TO_COPIES_LABEL, value);
+        for (String key : List.of(WellKnown.MOVE_TO_COPIES, WellKnown.MOVE_BACK)) {
+            if (statefulSet.at("metadata").at("labels").at(key).value() instanceof String value) {
+                all.put(StatefulSetState.LABEL + key, value);
+            }
         }
         return all;
     }

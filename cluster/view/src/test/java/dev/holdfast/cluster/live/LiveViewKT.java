@@ -12,7 +12,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.cluster.Dump;
 import dev.holdfast.cluster.StorageServers;
 import dev.holdfast.cluster.Views;
+import dev.holdfast.cluster.document.Field;
 import dev.holdfast.cluster.storage.StorageProfiles;
+import dev.holdfast.cluster.vendor.all.Vendors;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.Component;
 import dev.holdfast.harness.ControlPlane;
@@ -24,6 +26,7 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.Copies;
 import dev.holdfast.view.Copy;
 import dev.holdfast.view.DatabaseFacts;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.VolumeState;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -91,6 +94,36 @@ class LiveViewKT {
                                             .containsExactly(Copy.State.Current, Copy.State.Stale));
             assertThat(live.refused()).isEmpty();
             assertThat(live.sources()).allMatch(SourceState::listed);
+        }
+    }
+
+    @Test
+    void aChangedSettingOfLonghornReachesTheView() throws IOException {
+        String namespace = cluster.namespace();
+        String name = "storage-over-provisioning-percentage";
+        String setting =
+                "{apiVersion: longhorn.io/v1beta2, kind: Setting, metadata: {name: %s, namespace: %s}, value: '%s'}";
+        apply(policy(namespace), longhorn(namespace, cluster.addNodes("a", 2)));
+
+        try (LiveView live = ready()) {
+            for (String percent : List.of("200", "100")) {
+                apply(setting.formatted(name, namespace, percent));
+                Field object =
+                        Field.root(Map.of("metadata", Map.of("name", name), "value", percent));
+                ListedFact fact =
+                        Vendors.named("longhorn")
+                                .flatMap(vendor ->
+                                        vendor.placementFact("Setting.longhorn.io", object))
+                                .orElseThrow();
+                cluster.await(
+                        () ->
+                                live.view()
+                                        .listed()
+                                        .about(fact.getClass(), name)
+                                        .limit(1)
+                                        .anyMatch(fact::equals),
+                        percent + " in the view");
+            }
         }
     }
 

@@ -44,7 +44,12 @@ record PresetDurability(Preset preset, ExpressionNames member) {
                                 preset.report()
                                         .filter(this::mayApply)
                                         .map(ReportSection::reporter))),
-                true);
+                true,
+                preset.down().stream()
+                        .filter(sign ->
+                                sign.afterRestart().filter(when -> !isFalse(when)).isPresent())
+                        .map(Preset.Down::because)
+                        .findFirst());
     }
 
     /**
@@ -60,7 +65,8 @@ record PresetDurability(Preset preset, ExpressionNames member) {
                 none.primary(),
                 none.rolesWithoutWrites(),
                 query(Optional.of(reporter)),
-                false);
+                false,
+                none.afterRestart());
     }
 
     /** A condition with values that only a query reads is unknown here. */

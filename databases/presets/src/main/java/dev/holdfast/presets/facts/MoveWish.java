@@ -39,6 +39,9 @@ public enum MoveWish {
                         .flatMap(pod -> ANNOTATION.of(view, resources, pod).stream())
                         .toList();
         if (!values.stream().allMatch("true"::equals)
+                || !members.stream()
+                        .flatMap(pod -> ANNOTATION.asLabels(view, resources, pod))
+                        .allMatch("true"::equals)
                 || members.stream().map(PodState::name).anyMatch(unmoved::contains)) {
             return REFUSED;
         }

@@ -3,15 +3,13 @@ package dev.holdfast.presets.facts;
 import dev.holdfast.fit.Successor;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.Printable;
-import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.presets.format.PresetResources;
-import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.replica.HostData;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.AutoscalerHint;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.Durability;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.pod.HostPathVolume;
 import java.util.Arrays;
 import java.util.List;
@@ -31,8 +29,6 @@ public record RestartCautions(
         ClusterView view, PresetResources resources, List<PodState> unready, boolean namesOthers) {
     private static final WorkloadAnnotation OPT_OUT =
             new WorkloadAnnotation(WellKnown.MOVE_TO_COPIES);
-    private static final ValuePath LABEL =
-            ValuePath.of("metadata.labels['" + WellKnown.MOVE_TO_COPIES + "']");
 
     /**
      * Returns each reason as a clause about the pod, as the view has that pod now.
@@ -45,6 +41,10 @@ public record RestartCautions(
         return Stream.of(
                         optOut(pod).stream(),
                         hints(pod),
+                        Durability.of(view, pod)
+                                .afterRestart()
+                                .map("after a restart %s until a person acts"::formatted)
+                                .stream(),
                         needsOfNode(view, pod).stream(),
                         pendingUpdate(view, pod).stream(),
                         doubtfulNodes(pod, mayGoTo))
@@ -54,20 +54,7 @@ public record RestartCautions(
 
     /** Whoever wrote the key wanted no restart, so a misspelt value and a label count, too. */
     private Optional<String> optOut(PodState pod) {
-        Stream<String> labels =
-                Stream.of(
-                                StatefulSetState.of(view, pod)
-                                        .map(set ->
-                                                set.template()
-                                                        .annotations()
-                                                        .get(
-                                                                StatefulSetState
-                                                                        .MOVE_TO_COPIES_LABEL)),
-                                Workload.deployment(resources, pod)
-                                        .map(LABEL::read)
-                                        .map(String::valueOf),
-                                Optional.ofNullable(pod.labels().get(WellKnown.MOVE_TO_COPIES)))
-                        .flatMap(Optional::stream);
+        Stream<String> labels = OPT_OUT.asLabels(view, resources, pod);
         return Stream.concat(
                         OPT_OUT
                                 .of(view, resources, pod)

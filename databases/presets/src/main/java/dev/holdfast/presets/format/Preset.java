@@ -199,9 +199,14 @@ public record Preset(
      * @param because for people: what the pod says
      * @param despiteReport whether it also counts where a fresh report knows the pod: an order to
      *     stop it may be newer than the report
+     * @param afterRestart a condition on each pod: after a restart it has this sign until a person
+     *     acts
      */
     public record Down(
-            Expression when, String because, @Schema.Default("false") boolean despiteReport) {}
+            Expression when,
+            String because,
+            @Schema.Default("false") boolean despiteReport,
+            Optional<Expression> afterRestart) {}
 
     /**
      * A sign of bad health, such as Elasticsearch's red status. While it holds, no answer is yes.

@@ -6,6 +6,7 @@ import static dev.holdfast.presets.testkit.PresetExamples.results;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.facts.RestartCautions;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.ClusterView;
@@ -149,5 +150,27 @@ final class DatabasesTest {
         return databases.view().pods("db").stream()
                 .filter(pod -> !Durability.of(databases.view(), pod).resyncs())
                 .map(PodState::name);
+    }
+
+    @Test
+    void aVaultServerThatIsNotKnownToUnsealItselfIsNotRestartedUnasked() {
+        SmallCluster cluster = nodes();
+        cluster.pod(
+                "vault-0",
+                "a1",
+                Map.of(
+                        "app.kubernetes.io/name",
+                        "vault",
+                        "app.kubernetes.io/instance",
+                        "vault",
+                        "component",
+                        "server"));
+        ClusterView view =
+                Databases.of(cluster.view(), Presets.builtIn(), PresetResources.NONE).view();
+
+        assertThat(
+                        new RestartCautions(view, PresetResources.NONE, List.of(), true)
+                                .of(view.pods("db").getFirst(), _ -> true))
+                .containsExactly("after a restart it is sealed until a person acts");
     }
 }

@@ -3,6 +3,7 @@ package dev.holdfast.dryrun.advice;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.move.Moves;
+import dev.holdfast.move.Primaries;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Role;
 import dev.holdfast.replica.ExpectedMembers;
@@ -23,7 +24,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,10 +41,6 @@ record AdviceTrial(
         int roleIndex,
         List<AdviceStep> steps,
         List<GoalReport> goals) {
-
-    private static final Pattern PRIMARY_LABEL =
-            Pattern.compile(
-                    "(?i).*((role|component)=(primary|master|(standby.)?leader)|(primary|vault-active)=true)");
 
     /**
      * A change to try.
@@ -101,11 +97,7 @@ record AdviceTrial(
                 || view.reportsOf(pod).stream()
                         .flatMap(report -> Stream.ofNullable(report.member(pod.name())))
                         .anyMatch(Member::leads)
-                || pod.labels().entrySet().stream()
-                        .anyMatch(label ->
-                                PRIMARY_LABEL
-                                        .matcher(label.getKey() + "=" + label.getValue())
-                                        .matches());
+                || Primaries.isLabelled(pod);
     }
 
     /** Returns the results of the goals as a user is told them, with the role's uncertainty. */

@@ -14,6 +14,7 @@ import dev.holdfast.status.DataDistance;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.Copies;
+import dev.holdfast.view.Copy;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.VolumeState;
@@ -83,6 +84,29 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
             Map<String, String> beforeCopy,
             List<String> toCopy,
             Optional<WayHome> way) {
+        /** A copy that is being made. */
+        public record Rebuild(String claim, String node) {}
+
+        /**
+         * Returns the copy to wait for, if no restart helps now. A volume that lacks a copy follows
+         * no pod, and a restart may help once that copy is current.
+         */
+        public Optional<Rebuild> awaited() {
+            if (!(way.orElse(null) instanceof WayHome.NoBetterNode(_, var partner))
+                    || partner.isPresent()) {
+                return Optional.empty();
+            }
+            return volumes.stream()
+                    .flatMap(data ->
+                            data.copies() instanceof Copies.Listed listed
+                                    ? listed.copies().stream()
+                                            .filter(copy -> copy.state() == Copy.State.Rebuilding)
+                                            .map(copy ->
+                                                    new Rebuild(data.mount().claim(), copy.node()))
+                                    : Stream.empty())
+                    .findFirst();
+        }
+
         /**
          * Returns the node with its data that a restart would give it, without any change of
          * labels.

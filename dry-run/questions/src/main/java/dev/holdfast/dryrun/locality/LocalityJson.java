@@ -29,21 +29,21 @@ public record LocalityJson(
                     one.pod().node(),
                     one.place().name(),
                     one.volumes().stream().map(OfVolume::of).toList(),
-                    one.way()
-                            .map(way ->
-                                    way instanceof WayHome.Restart(String to, boolean needsLabel)
-                                            ? new Help(
-                                                    needsLabel ? "LabelAndRestart" : "Restart",
-                                                    to,
-                                                    LocalityText.help(one))
-                                            : new Help(
-                                                    "Copy",
-                                                    one.pod().node().orElseThrow(),
-                                                    LocalityText.help(one))));
+                    one.way().map(way -> Help.of(one, way)));
         }
     }
 
-    record Help(String kind, String node, String text) {}
+    record Help(String kind, String node, String text) {
+        static Help of(Locality.OfPod one, WayHome way) {
+            String text = LocalityText.help(one);
+            if (way instanceof WayHome.Restart(String to, boolean needsLabel)) {
+                return new Help(needsLabel ? "LabelAndRestart" : "Restart", to, text);
+            }
+            return one.awaited()
+                    .map(copy -> new Help("Wait", copy.node(), text))
+                    .orElseGet(() -> new Help("Copy", one.pod().node().orElseThrow(), text));
+        }
+    }
 
     record OfVolume(String claim, List<OfCopy> copies, Optional<String> unknown) {
         static OfVolume of(DataVolume data) {

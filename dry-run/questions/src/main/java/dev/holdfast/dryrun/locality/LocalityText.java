@@ -17,7 +17,6 @@ import dev.holdfast.whatif.WayHome;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -277,30 +276,19 @@ public final class LocalityText {
                                 partner.map(other ->
                                                 "a restart together with %s, if both may be down at once; or %s"
                                                         .formatted(other, addCopy(one)))
-                                        .or(() -> awaitRebuild(one))
+                                        .or(() ->
+                                                one.awaited()
+                                                        .map(copy ->
+                                                                "wait for the copy of PVC %s on %s, and check again"
+                                                                        .formatted(
+                                                                                copy.claim(),
+                                                                                copy.node())))
                                         .orElseGet(() ->
                                                 addCopy(one)
                                                         + ". No restart helps: "
                                                         + RemoteCause.text(causes));
                     };
         };
-    }
-
-    /**
-     * A volume that lacks a copy follows no pod, and a restart may help once that copy is current.
-     */
-    private static Optional<String> awaitRebuild(OfPod one) {
-        return one.volumes().stream()
-                .flatMap(data ->
-                        data.copies() instanceof Copies.Listed listed
-                                ? listed.copies().stream()
-                                        .filter(copy -> copy.state() == Copy.State.Rebuilding)
-                                        .map(copy ->
-                                                "wait for the copy of PVC %s on %s, and check again"
-                                                        .formatted(
-                                                                data.mount().claim(), copy.node()))
-                                : Stream.empty())
-                .findFirst();
     }
 
     /** Returns the advice to give the pod's own node a copy of each volume. */

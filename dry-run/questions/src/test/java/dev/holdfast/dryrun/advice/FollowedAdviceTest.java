@@ -10,7 +10,6 @@ import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.DataPlacementPolicy;
-import dev.holdfast.policy.GeneratedRules;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.WellKnown;
@@ -185,15 +184,8 @@ final class FollowedAdviceTest {
             cluster.put(
                     new Change.PolicyPut(
                             new DataPlacementPolicy(
-                                    "db",
-                                    "db",
-                                    0,
-                                    cluster.members("db").policy().spec(),
-                                    List.of(),
-                                    true,
-                                    Optional.empty(),
-                                    List.of(),
-                                    GeneratedRules.NONE)));
+                                            "db", "db", 0, cluster.members("db").policy().spec())
+                                    .asGenerated()));
         }
     }
 

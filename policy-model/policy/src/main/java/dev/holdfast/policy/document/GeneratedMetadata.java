@@ -69,15 +69,17 @@ public final class GeneratedMetadata {
                                                 .containsKey("f:moveBack")));
     }
 
-    /** A policy with what its metadata say. A person's stays as it is. */
+    /** A policy with what its metadata say. */
     static DataPlacementPolicy read(Map<?, ?> metadata, DataPlacementPolicy policy) {
         Map<?, ?> notes = map(metadata.get("annotations"));
-        if (!isMarked(metadata)
-                || notes.containsKey(APPLIED)
+        if (!isMarked(metadata)) {
+            return policy;
+        }
+        if (notes.containsKey(APPLIED)
                 || notes.containsKey(RELEASE)
                 || applied(metadata).stream().anyMatch(fields -> fields.containsKey("f:spec"))
                 || !digest(policy).equals(notes.get(WellKnown.SPEC_DIGEST))) {
-            return policy;
+            return policy.asTakenOver();
         }
         return policy.withFormerClaims(list(notes, WellKnown.FORMER_CLAIMS))
                 .with(

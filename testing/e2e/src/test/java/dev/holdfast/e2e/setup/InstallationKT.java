@@ -3,12 +3,18 @@ package dev.holdfast.e2e.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.app.Manifests;
+import dev.holdfast.controller.autoscaler.HintRemoval;
 import dev.holdfast.e2e.fixture.Helm;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.CommandResult;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.Scheduler;
+import dev.holdfast.kube.ClusterClient;
+import dev.holdfast.policy.WellKnown;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -166,10 +172,47 @@ class InstallationKT {
         assertThat(configurations()).isEmpty();
         assertThat(cluster.kubectl("get", "configmaps", "-n", namespace).output())
                 .doesNotContain("holdfast");
+        assertThat(cluster.kubectl("get", "clusterroles,jobs", "-n", namespace).output())
+                .doesNotContain("holdfast");
         apply(POD.formatted("db-0", database)).orThrow();
         assertThat(cluster.kubectl("get", "dpp", "-A").exitCode()).as("policies are kept").isZero();
         cluster.kubectl("delete", "crd", "dataplacementpolicies.holdfast.dev").orThrow();
         cluster.kubectl("delete", "crd", "datareports.holdfast.dev").orThrow();
+    }
+
+    @Test
+    void theJobOfAnUninstallationRemovesHoldfastsHintsAndLeavesOthers() throws IOException {
+        String namespace = cluster.namespace();
+        String hook = template("-n", namespace, "--show-only=templates/uninstall.yaml");
+        apply(hook).orThrow();
+        apply(
+                        """
+                        {apiVersion: v1, kind: Pod, spec: {containers: [{name: db, image: example/db}]},
+                          metadata: {name: db-0, namespace: %s, labels: {%s: cluster-autoscaler},
+                            annotations: {cluster-autoscaler.kubernetes.io/safe-to-evict: 'false', karpenter.sh/do-not-disrupt: 'true'}}}
+                        """
+                                .formatted(namespace, WellKnown.MARKS),
+                        "--server-side")
+                .orThrow();
+        Path account =
+                cluster.kubeconfigFor("system:serviceaccount:" + namespace + ":holdfast-uninstall");
+
+        try (KubernetesClient client =
+                ClusterClient.of(Config.fromKubeconfig(Files.readString(account)))) {
+            assertThat(HintRemoval.run(client)).isEmpty();
+        } finally {
+            cluster.kubectlOn(hook, "delete").orThrow();
+        }
+
+        ObjectMeta pod =
+                cluster.client()
+                        .pods()
+                        .inNamespace(namespace)
+                        .withName("db-0")
+                        .require()
+                        .getMetadata();
+        assertThat(pod.getLabels()).isEmpty();
+        assertThat(pod.getAnnotations()).containsOnlyKeys("karpenter.sh/do-not-disrupt");
     }
 
     /** A later chart, whose definition of policies differs. */
