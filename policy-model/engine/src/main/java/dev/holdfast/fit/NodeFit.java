@@ -105,8 +105,10 @@ public final class NodeFit {
                 : Obstacle.of(Kind.Taint, "");
     }
 
+    @SuppressWarnings(
+            "ReferenceEquality") // To compare all fields for each node costs more than the check.
     private PodFit of(PodState pod) {
-        if (lastPodFit == null || !lastPodFit.pod.equals(pod)) {
+        if (lastPodFit == null || (lastPodFit.pod != pod && !lastPodFit.pod.equals(pod))) {
             lastPodFit = new PodFit(view, neighbours, pod);
         }
         return lastPodFit;

@@ -85,7 +85,15 @@ final class MoveAdvice {
             case MoveDecision.Refused refused ->
                     saysWhyNot
                             ? step.but(
-                                    afterCheck(check, before.view(), pod, places.now())
+                                    Optional.of(refused)
+                                            .filter(it ->
+                                                    it.cause() == MoveDecision.Cause.CANNOT_REBUILD)
+                                            .flatMap(_ ->
+                                                    afterCheck(
+                                                            check,
+                                                            before.view(),
+                                                            pod,
+                                                            places.now()))
                                             .orElseGet(() -> sentence(refused)))
                             : step;
         };
@@ -159,11 +167,11 @@ final class MoveAdvice {
     private static Optional<String> afterCheck(
             MoveCheck check, ClusterView view, PodState pod, Instant now) {
         List<Reason> reasons = Rebuild.ofDisk(view, pod, now).reasons();
-        if (!(check.ifOthersAreFilled(pod) instanceof MoveDecision.Go)
-                || reasons.isEmpty()
+        if (reasons.isEmpty()
                 || reasons.stream()
                         .anyMatch(reason ->
-                                TrustDatabase.among(reason.remedies()).findAny().isEmpty())) {
+                                TrustDatabase.among(reason.remedies()).findAny().isEmpty())
+                || !(check.ifOthersAreFilled(pod) instanceof MoveDecision.Go)) {
             return Optional.empty();
         }
         TrustDatabase trust =

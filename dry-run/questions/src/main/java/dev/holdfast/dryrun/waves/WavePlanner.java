@@ -103,7 +103,8 @@ final class WavePlanner {
                         .collect(Collectors.toCollection(ArrayList::new));
         keepCopies(nodes);
         List<WaveDraft> drafts =
-                new ArrayList<>(new WaveSearch(rules, this::isBlocked).fewest(nodes));
+                new ArrayList<>(
+                        new WaveSearch(rules, this::isBlocked, WaveSearch.THOROUGH).fewest(nodes));
         drafts.sort(Comparator.comparing(this::usesUpTargets).thenComparingInt(WaveDraft::leaders));
         List<Wave> waves = new ArrayList<>(explained(drafts));
         RefilledMembers.stops(view, waves)
@@ -116,7 +117,10 @@ final class WavePlanner {
                         ? new SlowBudgets(
                                         databases,
                                         situation.budgets(),
-                                        new WaveSearch(rules.withoutBudgets(), this::isBlocked))
+                                        new WaveSearch(
+                                                rules.withoutBudgets(),
+                                                this::isBlocked,
+                                                WaveSearch.QUICK))
                                 .of(going, waves.size())
                         : Optional.empty();
         List<Blocked> blocked = new ArrayList<>();

@@ -22,8 +22,11 @@ import java.util.function.Predicate;
  */
 final class WaveSearch {
 
-    /** No further order is tried once this many members, copies and nodes were checked. */
-    private static final long MAX_STEPS = 50_000;
+    /** The steps of a search whose waves are drained. */
+    static final long THOROUGH = 50_000;
+
+    /** The steps of a search that only gives a hint. */
+    static final long QUICK = 2_000;
 
     /** The most orders that are made from the best waves so far. */
     private static final int MAX_ROUNDS = 40;
@@ -36,14 +39,18 @@ final class WaveSearch {
 
     private final WaveDraft.Rules rules;
     private final Predicate<CandidateNode> isBlocked;
+    private final long maxSteps;
     private long steps;
     private int wholeRefusals;
 
     /**
      * @param isBlocked tests whether a node cannot go even alone; asked only when an empty wave
      *     refuses it
+     * @param maxSteps no further order is tried once this many members, copies and nodes were
+     *     checked
      */
-    WaveSearch(WaveDraft.Rules rules, Predicate<CandidateNode> isBlocked) {
+    WaveSearch(WaveDraft.Rules rules, Predicate<CandidateNode> isBlocked, long maxSteps) {
+        this.maxSteps = maxSteps;
         this.rules = rules;
         this.isBlocked = isBlocked;
     }
@@ -64,7 +71,7 @@ final class WaveSearch {
         List<WaveDraft> best = cover(zones, false);
         sorted = nodesIn(best, sorted);
         int least = atLeast(sorted);
-        if (best.size() > least && (steps < MAX_STEPS || best.size() > zones.size())) {
+        if (best.size() > least && (steps < maxSteps || best.size() > zones.size())) {
             best =
                     fewer(
                             best,
@@ -72,14 +79,14 @@ final class WaveSearch {
                                     groups(sorted, node -> (node.weight() == 0) + node.zone()),
                                     true));
         }
-        if (best.size() > least && steps < MAX_STEPS) {
+        if (best.size() > least && steps < maxSteps) {
             best = fewer(best, cover(List.of(hardestFirst(sorted)), true));
         }
         // Taking whole waves in another order never needs more of them, and often fewer.
         Random random = new Random(1);
         List<WaveDraft> last = best;
         for (int round = 0;
-                round < MAX_ROUNDS && best.size() > least && steps < MAX_STEPS;
+                round < MAX_ROUNDS && best.size() > least && steps < maxSteps;
                 round++) {
             List<List<CandidateNode>> order =
                     new ArrayList<>(last.reversed().stream().map(WaveDraft::nodes).toList());

@@ -283,7 +283,7 @@ final class ControllerTwinsKT {
         }
         tenant.in().awaitServing(3);
         tenant.in().kubectl("delete", "pods", "-l", "app=buyer").orThrow();
-        tenant.createDatabase(3, 1, "network");
+        tenant.createDatabase(3, 1, "network", /* prefersApart= */ false);
         tenant.in().awaitServing(3);
         assertThat(zones(tenant)).isEqualTo(3);
         cluster.kubectl(

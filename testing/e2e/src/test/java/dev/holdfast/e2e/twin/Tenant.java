@@ -42,10 +42,13 @@ record Tenant(Cluster cluster, Installed holdfast, Namespaced in, String namespa
      * anti-affinity of its chart.
      */
     void createDatabase(int replicas, int cores) {
-        createDatabase(replicas, cores, Twins.ZONAL);
+        createDatabase(replicas, cores, Twins.ZONAL, /* prefersApart= */ true);
     }
 
-    void createDatabase(int replicas, int cores, String storageClass) {
+    /**
+     * @param prefersApart whether it has the charts' preferred anti-affinity, which Karpenter keeps
+     */
+    void createDatabase(int replicas, int cores, String storageClass, boolean prefersApart) {
         String software = replicas == 1 ? "postgresql" : "etcd";
         String labels =
                 "app.kubernetes.io/instance: db, app.kubernetes.io/managed-by: Helm, helm.sh/chart: %1$s-1.0.0, app.kubernetes.io/name: %1$s, app.kubernetes.io/component: %2$s"
@@ -54,7 +57,13 @@ record Tenant(Cluster cluster, Installed holdfast, Namespaced in, String namespa
                 "affinity: {podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1, podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {%s}}}}]}}"
                         .formatted(labels);
         in.apply(
-                statefulSet("db", replicas, labels, "bitnami/" + software, cores, apart)
+                statefulSet(
+                                "db",
+                                replicas,
+                                labels,
+                                "bitnami/" + software,
+                                cores,
+                                prefersApart ? apart : "")
                         .replace("storageClassName: zonal", "storageClassName: " + storageClass));
     }
 
