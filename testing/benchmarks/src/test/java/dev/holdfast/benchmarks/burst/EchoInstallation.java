@@ -33,6 +33,15 @@ final class EchoInstallation implements AutoCloseable {
               nodeCacheCapable: true
             """;
 
+    /** Calls to a Service pass the harness's proxy in this JVM, as those to Holdfast do. */
+    private static final String SERVICE =
+            """
+            apiVersion: v1
+            kind: Service
+            metadata: {name: echo, namespace: default}
+            spec: {type: ExternalName, externalName: 127.0.0.1}
+            """;
+
     private static final String WEBHOOKS =
             """
             apiVersion: admissionregistration.k8s.io/v1
@@ -43,7 +52,7 @@ final class EchoInstallation implements AutoCloseable {
               admissionReviewVersions: [v1]
               sideEffects: None
               failurePolicy: Fail
-              clientConfig: {url: "https://127.0.0.1:%d/admission", caBundle: "%s"}
+              clientConfig: {service: {namespace: default, name: echo, port: %d, path: /admission}, caBundle: "%s"}
               namespaceSelector: {matchLabels: {echo: "true"}}
               rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods, pods/binding]}]
             """;
@@ -56,10 +65,11 @@ final class EchoInstallation implements AutoCloseable {
     }
 
     void start(Path folder) throws IOException {
-        PemFiles tls = PemFiles.make(folder, NAME);
+        PemFiles tls = PemFiles.forHost(folder, "echo.default.svc");
         int webhooks = serve(folder, tls.certificate().toString(), tls.key().toString());
         String authority =
                 Base64.getEncoder().encodeToString(Files.readAllBytes(tls.certificate()));
+        cluster.client().resource(SERVICE).create();
         cluster.client().resource(WEBHOOKS.formatted(webhooks, authority)).create();
         cluster.startScheduler(
                 SchedulerOptions.standard().named(NAME).adding(SCHEDULER.formatted(serve(folder))));
