@@ -87,6 +87,22 @@ final class TwinKT {
         }
     }
 
+    /** Holdfast remembers each node as nearly empty when the pods of both schedulers come. */
+    @Tag("full")
+    @RepeatedTest(5)
+    void bothSchedulersFillEmptyNodesWithinSeconds() {
+        try (Trial trial = twins.trial(Locality)) {
+            trial.addVolumes(database("db", 15).claims());
+            trial.start(database("first", 3).cores(1));
+
+            trial.create(database("db", 15).cores(2));
+            trial.create(deployment("web", 15).cores(2));
+
+            trial.awaitReadyInTotal(3 + 3 * 7);
+            assertThat(trial.failedPods()).isEmpty();
+        }
+    }
+
     /** Nothing forces an order here, so this measures how often users meet the race. */
     @Tag("full")
     @ParameterizedTest
