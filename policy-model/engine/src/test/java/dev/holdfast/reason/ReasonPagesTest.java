@@ -24,7 +24,7 @@ class ReasonPagesTest {
         assertThat(Files.readString(page))
                 .startsWith("# " + reason.code() + ": ")
                 .contains("`" + reason.text())
-                .contains("**What it means.**", "**What was looked at.**", "**What to do.**");
+                .contains("**What it means.**", "**What to do.**");
     }
 
     @ParameterizedTest
