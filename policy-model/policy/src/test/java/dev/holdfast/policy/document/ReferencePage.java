@@ -2,8 +2,6 @@ package dev.holdfast.policy.document;
 
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.PolicySpec;
-import dev.holdfast.policy.PolicyStatus;
-import dev.holdfast.policy.Schema;
 import dev.holdfast.report.ReportDocument;
 import dev.holdfast.report.ReportSpec;
 import java.util.ArrayList;
@@ -29,6 +27,11 @@ public final class ReferencePage {
                         tolerate. [Concepts](../concepts.md) defines the terms. Omitted fields \
                         get their defaults, and unknown fields are rejected.
 
+                        This page lists the fields of `spec`. `kubectl explain dpp.status` \
+                        describes the status, and [the CustomResourceDefinition]\
+                        (../../manifests/crd/dataplacementpolicies.holdfast.dev.yaml) has the \
+                        rules that relate several fields.
+
                         In this example, Cassandra stores each row on three pods in different \
                         racks, and each rack is a zone. You can also copy [policies for other \
                         databases](../how-to/databases.md).
@@ -47,7 +50,6 @@ public final class ReferencePage {
                         """
                                 .formatted(DataPlacementPolicy.GROUP, DataPlacementPolicy.VERSION));
         section("spec", ValueShapes.of(PolicySpec.class), page, new HashMap<>());
-        section("status", ValueShapes.of(PolicyStatus.class), page, new HashMap<>());
         return page.toString();
     }
 
@@ -63,7 +65,8 @@ public final class ReferencePage {
                         A DataReport (`%s`, namespaced) tells Holdfast which pods of a database \
                         (its members) store which data, and which are current (in sync). Unknown \
                         fields are rejected. [Write a report](../how-to/write-a-report.md) has \
-                        the rules and examples.
+                        the rules and examples. A report needs `groups`, or a `failure` that says \
+                        why it has none.
                         """
                                 .formatted(ReportDocument.API_VERSION));
         section("spec", ValueShapes.of(ReportSpec.class), page, new HashMap<>());
@@ -92,11 +95,6 @@ public final class ReferencePage {
         for (ValueShape.Field field : shape.fields()) {
             row(field, page);
             inner(path + "." + field.name(), field.shape(), inner);
-        }
-        for (Schema.Rule rule : Docs.rules(shape)) {
-            page.append("\nValidation can fail with the message \"")
-                    .append(rule.message())
-                    .append("\".\n");
         }
         inner.forEach(next -> section(next.path(), next.shape(), page, shown));
     }
