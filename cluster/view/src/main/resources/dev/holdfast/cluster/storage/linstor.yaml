@@ -30,7 +30,7 @@ copies:
   links:
   - {as: "@node", request: nodes, by: "@object.node_name"}
   - {as: "@definition", request: definitions, by: "@object.name"}
-  # DRBD promotes only whole resources.
+  # DRBD promotes only whole resources, so a node's copies are current only if those of all the resource's volumes are.
   together: true
   only: [{path: "@object.flags", hasNone: [NVME_INITIATOR, EBS_INITIATOR]}]
   states:
@@ -94,7 +94,12 @@ copies:
   deleted: [{path: "@object.flags", has: [DELETE, DRBD_DELETE]}]
   # Since 1.34. Such a peer has no vote, and still switches the quorum on (isQuorumFeasible).
   clients: [{path: "@object.layer_object.drbd.flags", has: [CLIENT]}]
-  # After a split brain, both sides are UpToDate.
+  # A copy that is cut off may miss writes and stay UpToDate, as both sides do after a split brain. So PeerLinks makes it Unknown if
+  # - it is not connected to the node where the volume is in use. If the volume is not in use, both sides are Unknown;
+  # - its connection to a copy of unknown state is StandAlone, unless the volume is in use and has a quorum;
+  # - it has lost its quorum, so its peers may have continued without it.
+  # Connections also decide votes. A Rebuilding copy votes while it is connected. A tie-breaker that is cut off from a current copy
+  # has no vote, and two standby copies that cannot reach each other count as one.
   peers:
     items: "@object.layer_object.drbd.connections"
     cutOff: [{path: connected, in: ["false"]}]
@@ -102,7 +107,7 @@ copies:
     writer: [{path: "@object.state.in_use", in: ["true"]}]
     # A primary that has lost its quorum stays UpToDate and in use.
     frozen: [{path: "@object.layer_object.drbd.promotion_score", in: ["0"]}]
-  # Satellites also run on hypervisors and storage servers.
+  # Satellites also run on hypervisors and storage servers. The case of a name does not matter: the satellite N4 is the Node n4.
   outside: true
   quorum: "@definition.props['DrbdOptions/Resource/quorum']"
   # Assumed where that is not stated: LINSTOR sets the majority, and switches it off for two copies without a tie-breaker (CtrlRscAutoQuorumHelper).

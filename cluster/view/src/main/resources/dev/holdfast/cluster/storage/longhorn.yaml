@@ -63,6 +63,7 @@ nodes:
   node: metadata.name
   down: [{path: "status.conditions[type=Ready].status", in: ["False"]}]
   closed: [{path: spec.allowScheduling, in: ["false"]}]
+  # A copy on a disk that its node no longer lists is DiskFailed, too.
   disks:
     items: status.diskStatus
     id: diskUUID
@@ -86,7 +87,11 @@ nodes:
       booked: [{path: "conditions[type=Schedulable].reason", in: [DiskPressure]}]
       free: storageAvailable
       size: storageMaximum
-      # Whether a disk has room for one more replica takes more than a profile can say: see LonghornClass.
+      # Whether a disk has room for one more replica takes more than a profile can say: see LonghornClass. All of this must hold:
+      # - The node and the disk have the tags of the volume's nodeSelector and diskSelector, or of its StorageClass if a dump lacks them.
+      # - The disk has the type that the volume's data engine needs.
+      # - The existing, arriving and new replicas fit within storage-over-provisioning-percentage of the unreserved space.
+      # - After adding the volume's data, more than storage-minimal-available-percentage of the disk stays free.
 # One on each node, without a DaemonSet. It runs the replicas there, and the engines of the volumes that are attached there.
 pods:
   namespace: longhorn-system

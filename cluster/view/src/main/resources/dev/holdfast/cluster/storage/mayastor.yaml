@@ -70,7 +70,8 @@ copies:
     - {path: state, in: [Online]}
     - {path: child-status, is: Absent}
     - {path: "@object.spec.num_replicas", in: ["1"]}
-  # The record of health begins with the first attachment, which trusts all replicas.
+  # The record of health begins with the first attachment, which trusts all replicas. If other volumes have that record, a detached
+  # volume without it counts as new, and its pod may start on any node with an online replica. drain --replace does not trust that.
   health:
     recorded:
     - {path: healthy, is: Present}

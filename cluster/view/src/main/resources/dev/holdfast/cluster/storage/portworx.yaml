@@ -49,14 +49,16 @@ volume:
   # Stork writes the name as the handle of a volume that it migrates, restores or clones.
   alias: volume.locator.name
   wanted: volume.spec.ha_level
+  # A proxy volume without replicas is stored outside the cluster.
   elsewhere: [{path: volume.spec.proxy_spec, is: NotEmpty}]
   share: {when: [{path: volume.spec.sharedv4, in: ["true"]}], node: volume.attached_on}
 nodes:
   request: nodes
   node: scheduler_node_name
-  # A node whose own pools are down still attaches the volumes of others.
+  # A node whose own pools are down or in maintenance still attaches the volumes of others.
   down: [{path: status, notIn: [STATUS_OK, STATUS_STORAGE_REBALANCE, STATUS_STORAGE_DOWN, STATUS_POOLMAINTENANCE]}]
   # Without a majority of its storage nodes Portworx serves nothing (quorum.go of its gossip library).
+  # Nodes without storage do not vote. A status that is neither up nor down, such as maintenance, is an unknown vote.
   quorum:
     except:
     - {path: non_quorum_member, in: ["true"]}
