@@ -36,6 +36,11 @@ import tools.jackson.databind.node.ObjectNode;
  * href="https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/">topologySpreadConstraints</a>,
  * at most one per topology key. kube-scheduler and autoscalers obey those without calling Holdfast.
  * A rule that a label selector cannot express is left to the extender.
+ *
+ * <p>A role with {@code by: Annotation} gets no constraint. One with {@code by: Pattern} gets soft
+ * constraints that list the pods of its group, if a StatefulSet makes them. A rack inside a zone is
+ * never a hard constraint. Soft constraints are left out if the pod's volumes already fix its zone
+ * or node, and ignore the old pods of a Deployment's rolling update.
  */
 final class SpreadConstraints {
     /**

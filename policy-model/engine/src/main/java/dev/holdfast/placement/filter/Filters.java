@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The hard rules of placement, prepared for one pod. The first that refuses a node gives the
- * reason. "Filters" in {@code docs/reference/extender.md} has the same list.
+ * reason. "Filters" in {@code docs/explanation/life-of-a-pod.md} has the same list.
  */
 public final class Filters {
     static final List<Filter> IN_ORDER =

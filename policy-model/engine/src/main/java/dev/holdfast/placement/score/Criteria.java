@@ -12,7 +12,7 @@ import java.util.function.IntFunction;
 /**
  * The criteria that order the nodes, prepared for one pod. The first on which two nodes differ
  * decides. Members and pods with locality have the same list, and so has "Scores" in {@code
- * docs/reference/extender.md}.
+ * docs/explanation/life-of-a-pod.md}.
  */
 public final class Criteria {
     static final List<Criterion<?>> IN_ORDER =
