@@ -38,9 +38,9 @@ import picocli.CommandLine.Spec;
         name = "drain",
         header = "Reboot or replace nodes in waves",
         description =
-                "Takes nodes through an upgrade in waves: cordons them, evicts their pods, runs your command for each, waits for the node, uncordons it, and waits until the databases are back. After an interruption, run the same command to continue.",
+                "Drains nodes in waves, which are sets of nodes that may be down together. For each wave, it cordons the nodes, evicts their pods, runs your command for each node, waits for the nodes, uncordons them, and waits until the databases have recovered. After an interruption, run the same command to continue.",
         footerHeading =
-                "%nEnds with 0 when all nodes are done, and with 1 when it stops before.%n%nExamples:%n",
+                "%nExits with 0 if all nodes are done, and with 1 if the drain stops earlier.%n%nExamples:%n",
         footer = {
             "  holdfast drain --all --dry-run",
             "  holdfast drain --all -- ./reboot.sh {}",
@@ -65,7 +65,7 @@ public final class DrainCommand implements Callable<Integer> {
             paramLabel = "NODE",
             arity = "0..*",
             description =
-                    "the nodes; after --, the command for each. It gets the node in HOLDFAST_NODE, and in place of each argument {}")
+                    "the nodes to drain, then -- and your command. The command gets the node's name in HOLDFAST_NODE, and in place of each argument {}")
     private List<String> words = new ArrayList<>();
 
     @Option(names = "--all", description = "all nodes")
@@ -80,28 +80,28 @@ public final class DrainCommand implements Callable<Integer> {
     @Option(
             names = "--parallel",
             paramLabel = "N",
-            description = "run at most N commands at a time (default: those of a whole wave)")
+            description = "run at most N commands at a time (default: all commands of a wave)")
     private int parallel = Integer.MAX_VALUE;
 
     @Option(
             names = "--replace",
-            description = "the command replaces each node, and the data on its disks is lost")
+            description = "your command replaces each node, and the data on its disks is lost")
     private boolean replace;
 
-    @Option(names = "--dry-run", description = "print the waves, and change nothing")
+    @Option(names = "--dry-run", description = "only print the waves; change nothing")
     private boolean dryRun;
 
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
-            description = "the longest wait of each step (default: 30m, and 1m for blocked nodes)")
+            description = "the longest wait of each step (default: 30m; but 1m for a node that is blocked from the start, or for a member that needs your help, except holdfast move under --replace)")
     private Optional<Duration> timeout = Optional.empty();
 
     @Option(
             names = "--restart-wait",
             paramLabel = "DURATION",
             description =
-                    "how long a node may take to go down after its command has ended; 0s if the command restarts nothing, or waits for the node itself (default: 90s)")
+                    "how long a node may take to go down after your command has ended. Set 0s if the command restarts nothing, or itself waits for the node (default: 90s; 0s for true, echo, printf and sleep, and if there is neither a command nor --replace)")
     private Optional<Duration> restartWait = Optional.empty();
 
     @Option(names = "--force", description = "also evict pods that have no controller")
@@ -113,7 +113,7 @@ public final class DrainCommand implements Callable<Integer> {
     @Option(
             names = "--accept-pause",
             description =
-                    "also evict pods that no other node can take; they are down until their node is back")
+                    "accept downtime: also evict pods that cannot run on another node. They are down until their node is back")
     private boolean acceptPause;
 
     @Option(
@@ -121,7 +121,7 @@ public final class DrainCommand implements Callable<Integer> {
             paramLabel = "NAMESPACE/NAME",
             split = ",",
             description =
-                    "with --replace: these pods or Deployments may lose the last copy of their data for good")
+                    "with --replace: allow the drain to destroy the last copy of the data of these pods or workloads")
     private Set<String> lossOf = new TreeSet<>();
 
     @Mixin private TrustOption trust = new TrustOption();
@@ -134,23 +134,23 @@ public final class DrainCommand implements Callable<Integer> {
     @Option(
             names = "--resume",
             description =
-                    "skip the nodes that an unfinished drain has done, whatever its command and age")
+                    "skip the nodes that an interrupted drain has finished, even if it had another command or stopped more than a day ago")
     private boolean resume;
 
     @Option(
             names = "--start-over",
-            description = "also take the nodes that an unfinished drain has done")
+            description = "drain all chosen nodes, even those that an interrupted drain has finished")
     private boolean startOver;
 
     @Option(
             names = "--skip-recovery",
             description =
-                    "do not wait for the members of the wave in which a drain stopped, or for copies that nothing rebuilds")
+                    "continue a stopped drain although members or volume copies of its last wave are not back. Also drain nodes whose volume copies the storage system cannot rebuild, so those volumes keep fewer copies")
     private boolean skipRecovery;
 
     @Option(
             names = "--allow-worse-placement",
-            description = "only warn of a database that cannot be placed as well as before")
+            description = "warn instead of stopping if a wave leaves a database worse spread over zones or racks, or further from a goal")
     private boolean allowWorse;
 
     @Option(

@@ -29,7 +29,7 @@ abstract class JudgedCommand implements Callable<Integer> {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "do not ask first; it overrides no refusal")
+            description = "do not ask for confirmation, even before data is deleted. This overrides no refusal")
     boolean yes;
 
     /** The argument that names the member. */

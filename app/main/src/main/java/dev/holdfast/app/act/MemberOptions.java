@@ -13,16 +13,16 @@ import picocli.CommandLine.TypeConversionException;
 
 /** The options that all three commands about a member have. */
 final class MemberOptions {
-    static final String POD = "the member; POD alone is one of -n or of the context";
+    static final String POD = "the database pod; without NAMESPACE/, the namespace is that of -n or of the context";
 
-    @Option(names = "--dry-run", description = "only say what would be done")
+    @Option(names = "--dry-run", description = "only print what would be done")
     boolean dryRun;
 
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
             converter = Timeout.class,
-            description = "how long to wait in all, for example 90s or 2h (default: 30m)")
+            description = "the total time to wait, for example 90s or 2h (default: 30m)")
     Duration timeout = Duration.ofMinutes(30);
 
     static final class Timeout implements ITypeConverter<Duration> {

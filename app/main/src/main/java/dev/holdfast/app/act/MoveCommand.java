@@ -38,8 +38,8 @@ import picocli.CommandLine.Parameters;
         name = "move",
         header = "Move a member to a better node, or pods to their copies",
         description =
-                "Gives a member a better place. Where its volumes cannot follow, it deletes them"
-                        + " after asking, and the member resyncs from the others. With --to-copies it restarts remote pods so that they run locally, and deletes no volume.",
+                "Moves a member (a database pod) to a safer node. If its volumes cannot follow, the command deletes them"
+                        + " after asking, and the database must resync the member. With --to-copies, it restarts remote pods on nodes that have a copy of their volumes, and deletes no volume.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  holdfast move db/pay-1 --dry-run",
@@ -54,7 +54,7 @@ public final class MoveCommand extends JudgedCommand {
     @Option(
             names = "--to-copies",
             description =
-                    "restart the pod, or those of -n or -A, if they then run on a node with a copy of their volumes; --timeout is then for each pod")
+                    "restart the named pod, or the pods of -n or -A, if that brings them to a node with a copy of their volumes. --timeout then applies to each pod")
     private boolean toCopies;
 
     @Option(
@@ -65,7 +65,7 @@ public final class MoveCommand extends JudgedCommand {
     @Option(
             names = "--unattended",
             description =
-                    "with --to-copies, for a CronJob: do not ask, do not fail for a skipped pod, and do not repeat a restart that was in vain")
+                    "with --to-copies, for a CronJob: do not ask, skip pods that opted out or are risky to restart, exit with 0 despite skipped pods, and do not repeat a restart that failed")
     private boolean unattended;
 
     @Mixin private TrustOption trust = new TrustOption();

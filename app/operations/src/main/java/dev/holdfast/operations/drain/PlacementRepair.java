@@ -34,6 +34,11 @@ import org.jspecify.annotations.Nullable;
  * Restores a database's spread after a wave. While zone {@code a} was drained, its member may have
  * restarted in zone {@code b}, so that two of three are now there. This class evicts such members
  * one at a time, until the database is placed no worse than before the wave.
+ *
+ * <p>It skips a member that the database needs, that would lose its data, or whose volume copies
+ * keep it in place. Without an enforced policy, kube-scheduler may choose a bad node again, so each
+ * member gets three tries. A database whose pods are all named in {@code --accept-data-loss} is
+ * ignored.
  */
 final class PlacementRepair {
     /**

@@ -24,6 +24,9 @@ import java.util.stream.Collectors;
  * Evicts the pods from the nodes of a {@link Wave}. Each round asks {@link WaveApproval} first, and
  * refused evictions are retried later. A storage system's pod goes last, and the last Ready pod of
  * a workload waits for a replacement.
+ *
+ * <p>A pod that tolerates the cordon stays once it has returned three times. The pods of a virtual
+ * machine's hot-plugged disks are left to KubeVirt.
  */
 final class WaveEvictions {
 

@@ -28,6 +28,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Moves the members of policies with {@code spec.moveBack}, one of each policy at a time. A move is
  * in the policy's status before its pod is evicted, so a new leader keeps the limits.
+ *
+ * <p>A move must improve a missed goal. Placements are compared by the units that are missing after
+ * the worst failure, then by the units in the fullest zone, then by how many zones are that full;
+ * racks and nodes likewise. So members never move in circles. A new instance counts {@code after}
+ * from its own start.
  */
 public final class MovesBack extends Reconciler {
     /** The least time between two reconciles of one policy. */

@@ -12,6 +12,8 @@ import java.util.List;
 /**
  * Tells whose hostPaths hold no data that matters. That includes pods that can be no members, such
  * as those of Jobs and finished pods, which the rest of {@link Discovery} leaves out.
+ *
+ * <p>A sidecar's image, such as Memcached, does not exempt another container's hostPath.
  */
 record HarmlessHostPaths(JudgedView judged, PresetResources resources, DataPods dataPods) {
     /** Returns the pods that have hostPaths, and cannot be members. */

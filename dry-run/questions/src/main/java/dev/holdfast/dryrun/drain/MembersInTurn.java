@@ -43,6 +43,11 @@ import org.jspecify.annotations.Nullable;
  * only then may the other go. Members of one rack leave in one turn, because placement keeps a rack
  * in one zone.
  *
+ * <p>A member that cannot move goes last. The first member is evicted only if all others can then
+ * leave, and the empty node may be shut down or replaced. A member that fits nowhere is expected to
+ * preempt pods of lower priority, if those belong to no database and their PodDisruptionBudgets
+ * allow it.
+ *
  * @param frees whether the node may be drained after the moves
  * @param turns the members that leave first, turn by turn, each on the node that it is likely to
  *     get; empty if no order helps

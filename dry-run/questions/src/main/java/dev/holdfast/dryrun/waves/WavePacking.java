@@ -26,6 +26,11 @@ import java.util.stream.Collectors;
  * <p>Some pods may stay Pending until their node is back: a pod that no other node could ever take,
  * such as one with a local volume, and a member that its database can do without, unless only the
  * size of the wave leaves it no room.
+ *
+ * <p>The latter are a member whose possible nodes are all in the wave, unless a PodDisruptionBudget
+ * makes the pods of its node leave one after the other; a member that would fit nowhere even if
+ * only its node were drained; and a member that waits for its own zone while that whole zone is
+ * drained.
  */
 final class WavePacking {
 

@@ -29,6 +29,11 @@ import org.jspecify.annotations.Nullable;
  * Finds who keeps data in the hostPaths of a node: the pods that run there, have finished there or
  * wait for it, the workloads without a running pod whose template names the node, and the pods that
  * may have left it since its cordon. Making one looks at every pod and StatefulSet.
+ *
+ * <p>The cordon's time is the {@code timeAdded} of the taint {@code
+ * node.kubernetes.io/unschedulable}; without it, each pod that is younger than the Node counts. A
+ * pod cannot have run on the node if its node affinity, its template's {@code nodeName}, an older
+ * local volume or a {@code node-role.kubernetes.io/} taint excludes the node.
  */
 public final class NodeHostPaths {
     /**

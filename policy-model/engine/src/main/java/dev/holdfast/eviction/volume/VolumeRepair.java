@@ -37,6 +37,10 @@ import org.jspecify.annotations.Nullable;
  * is on, and none at all if no other node has a schedulable disk. A node counts unless {@link
  * CopyPlaces} says no.
  *
+ * <p>A rebuild may also only be delayed: while a stopped or wiped Replica counts as healthy, while
+ * a wiped disk is not added again, or until {@code replica-replenishment-wait-interval} has passed
+ * after a Node's deletion.
+ *
  * @param listed the volume's copies as its storage system lists them
  */
 public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) {

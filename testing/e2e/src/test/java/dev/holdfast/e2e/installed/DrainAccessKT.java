@@ -47,9 +47,7 @@ final class DrainAccessKT extends DrainFixture {
     }
 
     private static String documentedRoles() throws IOException {
-        return Files.readString(Path.of("../../docs/reference/drain.md"))
-                .split("```yaml\n", 2)[1]
-                .split("```", 2)[0];
+        return Files.readString(Path.of("../../manifests/examples/roles/drain.yaml"));
     }
 
     private void grantLease(String user) {
@@ -191,8 +189,7 @@ final class DrainAccessKT extends DrainFixture {
         String namespace = holdfast.namespaceWithRole(Holdfast.ONE_EACH);
         running(holdfast.members(namespace, 3).parallel(), namespace, 3);
         String node = cluster.in(namespace).pod("db-0").getSpec().getNodeName();
-        String manual = Files.readString(Path.of("../../docs/how-to/upgrade-nodes.md"));
-        cluster.apply(manual.split("```yaml\n", -1)[2].split("```", 2)[0]);
+        cluster.apply(Files.readString(Path.of("../../manifests/examples/roles/drain-check.yaml")));
         // The job's own pod is on the node, with all of its disk.
         cluster.in(namespace)
                 .apply(

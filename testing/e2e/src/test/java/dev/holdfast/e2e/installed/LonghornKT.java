@@ -212,7 +212,7 @@ final class LonghornKT {
         SimulatedLonghorn longhorn = cluster.addLonghorn("longhorn", 2);
         String node = awaitCopies(longhorn, start(SINGLE, 1), 2).getFirst();
         String roles =
-                block("reference/drain.md", "```yaml")
+                documentedRoles()
                         .replaceAll(
                                 ".*(\\[nodes], verbs: \\[patch]|\\[replicas]|\\[leases], verbs: \\[get]).*\n",
                                 "")
@@ -325,6 +325,10 @@ final class LonghornKT {
         return cluster.kubeconfigFor(user);
     }
 
+    private static String documentedRoles() throws IOException {
+        return Files.readString(Terminal.ROOT.resolve("manifests/examples/roles/drain.yaml"));
+    }
+
     private static String block(String page, String start) throws IOException {
         String text = Files.readString(Terminal.ROOT.resolve("docs").resolve(page));
         int from = text.indexOf('\n', text.indexOf(start)) + 1;
@@ -339,7 +343,7 @@ final class LonghornKT {
         Map<String, String> scripts =
                 Map.of(
                         "replace.sh",
-                        block("how-to/upgrade-nodes.md", "```sh\n#!/bin/sh"),
+                        block("reference/replaced-disks.md", "```sh\n#!/bin/sh"),
                         "reinstall.sh",
                         "#!/bin/sh\ntouch \"wipe-$1\"\nwhile test -e \"wipe-$1\"; do sleep 0.1; done\n");
         for (var script : scripts.entrySet()) {
@@ -422,7 +426,7 @@ final class LonghornKT {
         String namespace = start(SINGLE, 1);
         awaitCopies(longhorn, namespace, 3);
         Terminal terminal =
-                withRecipe(work, userWith("replacer", block("reference/drain.md", "```yaml")));
+                withRecipe(work, userWith("replacer", documentedRoles()));
         List<String> wiped = new ArrayList<>();
 
         try (var drain = replace(terminal, Holdfast.program(), work, nodes.size())) {
