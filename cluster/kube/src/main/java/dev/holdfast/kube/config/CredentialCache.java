@@ -14,6 +14,9 @@ import org.slf4j.LoggerFactory;
  * Keeps a user's credential, and renews it. Requests begin on event loops, which must not wait for
  * a plugin: so the source is asked on a thread of its own, once for all who need it then.
  * Thread-safe.
+ *
+ * <p>A plugin's credential is renewed after its {@code expirationTimestamp}, one from a file after
+ * a minute, and any after a 401. The old credential is used meanwhile.
  */
 final class CredentialCache {
     /** A source that failed is not asked again for each request. */

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * applying it. The operator uses no StatefulSet: it numbers the instances itself, and chooses by
  * their state which to remove in a scale-down. This class follows {@code pkg/specs/pods.go} of
  * cloudnative-pg/cloudnative-pg.
+ *
+ * <p>Members without a pod are removed first, then the last Ready standbys. Not modelled: {@code
+ * cnpg.io/podPatch}, hibernation while instances run, a supervised update, and a new major version.
  */
 final class CloudNativePgPods {
     static final String CLUSTER = "Cluster.postgresql.cnpg.io";

@@ -18,6 +18,9 @@ import java.util.TreeSet;
  *
  * <p>This class follows {@code pkg/controller/elasticsearch/nodespec} of elastic/cloud-on-k8s.
  * "Node" here means an Elasticsearch node, which is a pod.
+ *
+ * <p>Not modelled: {@code resources} of a nodeSet, no master or no data node left, and an update
+ * with a {@code changeBudget.maxUnavailable} other than 1.
  */
 final class EckPods {
     static final String ELASTICSEARCH = "Elasticsearch.elasticsearch.k8s.elastic.co";

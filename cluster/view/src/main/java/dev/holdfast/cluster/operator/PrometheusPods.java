@@ -18,6 +18,8 @@ import java.util.stream.Stream;
  *
  * <p>This class follows {@code pkg/prometheus/server/statefulset.go} and {@code
  * pkg/alertmanager/statefulset.go} of prometheus-operator/prometheus-operator.
+ *
+ * <p>Not modelled: {@code paused}, sharding by topology, and fewer shards.
  */
 final class PrometheusPods {
     static final String PROMETHEUS = "Prometheus.monitoring.coreos.com";

@@ -25,6 +25,9 @@ import java.util.stream.Stream;
  *
  * <p>This class follows {@code KafkaPool} and {@code NodeIdAssignor} of
  * strimzi/strimzi-kafka-operator. "Node" here means a Kafka node, which is a pod.
+ *
+ * <p>A pool loses its highest IDs first. Not modelled: changed controllers of a running Kafka,
+ * {@code strimzi.io/remove-node-ids}, storage {@code overrides}, and a missing Kafka or pool.
  */
 final class StrimziPods {
     static final String KAFKA = "Kafka.kafka.strimzi.io";

@@ -39,6 +39,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>This class also adds how to follow the advice that remains: with {@code kubectl scale}, or in
  * the operator's resource.
+ *
+ * <p>{@code kubectl scale} is given only if a preset says that new pods replicate the data, no
+ * operator owns the StatefulSet, and no member is down. With a generated policy or several roles,
+ * it is also left out for an even count, which can weaken a majority.
  */
 public final class FeasibleAdvice {
     private static final Set<AdviceStep.Action> MORE_COPIES =

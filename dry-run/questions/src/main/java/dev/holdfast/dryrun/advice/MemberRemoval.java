@@ -32,6 +32,10 @@ import org.jspecify.annotations.Nullable;
  * <p>The replication factor is lowered with the member, unless the database chooses which members
  * hold a piece of data.
  *
+ * <p>The best to remove are members that do not run, then those marked as leaving, then those whose
+ * removal leaves the most goals and the widest margin, then the highest ordinal. A running primary
+ * comes late, and a member whose data would be lost comes last.
+ *
  * @param group its replica group, empty when there is only one
  * @param node where it runs, empty when nowhere
  * @param causes why the member is a good one to remove, most important first

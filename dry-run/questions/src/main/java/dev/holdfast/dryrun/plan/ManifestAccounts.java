@@ -22,6 +22,10 @@ import java.util.Set;
  * Accounts for each object of a plan's manifest, so that a yes is never about something that was
  * left out. A workload with data that could not be planned, or a policy that selects no pod,
  * becomes an objection.
+ *
+ * <p>A HelmRelease or HelmChart counts as rendered if a workload in its target namespace has the
+ * release name, as its name or in Helm's labels. A Kustomization does if an object has the labels
+ * of {@code flux build}, and an Application if one has Argo CD's tracking annotation or label.
  */
 final class ManifestAccounts {
     private static final String INSTALL_IT =

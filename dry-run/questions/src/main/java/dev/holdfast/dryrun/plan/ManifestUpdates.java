@@ -11,6 +11,9 @@ import java.util.Optional;
  * How the objects of a manifest differ from the stored ones, and what their controllers would do
  * about it.
  *
+ * <p>Defaults, and fields that only others have set, are no difference. Any difference in a pod
+ * template replaces the pods.
+ *
  * @param pods one update for each workload and each operator's database
  * @param fields the changes that cannot be replayed
  * @param undecided the workloads, as {@code namespace/name}, of which the cluster's state does not

@@ -37,6 +37,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It also binds those claims of a plan whose volumes do not depend on their pod's node. Not
  * thread-safe.
+ *
+ * <p>A claim without a class gets the newest default StorageClass. One with a {@code selector} or
+ * an empty class name gets the smallest matching free PersistentVolume; no match, or a tie, is
+ * unknown.
  */
 final class NewClaimVolumes {
     /** Kubernetes takes a volume that is reserved for the claim, and else the smallest. */

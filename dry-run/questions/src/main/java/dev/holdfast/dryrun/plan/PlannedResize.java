@@ -38,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  * Applies the new numbers of replicas of a dry run. It creates Pending pods for a scale-up and for
  * a changed pod template. For a scale-down it removes pods, and adds an objection if the database
  * cannot do without them. Not thread-safe.
+ *
+ * <p>A report describes the database before the plan. So a removed member that the report lists
+ * counts as lost, and after a member is added, the policy's replica groups count again.
  */
 final class PlannedResize {
     private static final String FEWER = "fewer replicas";

@@ -16,6 +16,11 @@ import java.util.stream.Stream;
  * Predicts what admission makes of the new pods of a plan, from the pods that their workloads run
  * now. A sidecar that a webhook has injected into those will be in the new ones, too. For one
  * thread.
+ *
+ * <p>Containers, requests, tolerations and a node selector are copied, but only containers if the
+ * template changes. A sidecar that a Deployment's or DaemonSet's manifest lacks may be injected or
+ * removed, so the plan tries both. A request that a Deployment's manifest lacks is taken as added
+ * by admission.
  */
 final class PlannedTemplates {
     private final ClusterView before;

@@ -34,6 +34,15 @@ import java.util.stream.Stream;
  * ends.
  *
  * <p>Use an instance for one question, on one thread.
+ *
+ * <p>Controllers follow {@code maxSurge}, {@code maxUnavailable}, {@code partition} and {@code
+ * OnDelete}. A StatefulSet honours {@code maxUnavailable} by default only since Kubernetes 1.37.
+ * Each order of replacing the pods is tried. The answer is unknown if one order ends with a failing
+ * goal or a Pending pod, or if there are over 2,000 states to try.
+ *
+ * <p>CloudNativePG and Zalando's operator begin no update while a member is down. Strimzi and ECK
+ * replace such a member first. The Prometheus operator stops all pods at once to change their
+ * storage.
  */
 final class UpdateReplay {
     /**

@@ -32,6 +32,9 @@ import java.util.stream.Stream;
  * PodDisruptionBudgets, which no update heeds. A member that is down stays down: nothing shows that
  * its new template repairs it.
  *
+ * <p>Kubernetes updates the workloads of one database at the same time. The answer is unknown if
+ * together they may stop too many members, or if there are over 200 combinations to check.
+ *
  * @param before the cluster without the manifest
  * @param databases the cluster before the first old pod stops
  * @param isGuarded tests whether Holdfast would refuse to let a pod stop while too many are down
