@@ -63,7 +63,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "  holdfast locality           # which pods are local, and which remote",
             "  holdfast plan -f FILE       # where the pods of a manifest would go",
-            "  holdfast survive            # which databases of your cluster survive what",
+            "  holdfast survive            # which failures your databases survive",
             "  holdfast page               # pods and databases in your browser",
             "  holdfast drain-check NODE   # may this node be drained now?",
             "  holdfast survive --help     # more about a command"

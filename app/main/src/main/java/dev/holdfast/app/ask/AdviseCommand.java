@@ -20,8 +20,7 @@ import picocli.CommandLine.Spec;
         name = "advise",
         header = "What would make my databases safer?",
         description =
-                "Says which changes let a database tolerate its failures, and which members the data can do"
-                        + " without.",
+                "Lists the changes that would let a database tolerate its failures, and the members that could be removed.",
         footerHeading = "%nExamples:%n",
         footer = {"  holdfast advise -n db", "  holdfast advise cluster.yaml --policy policy.yaml"},
         mixinStandardHelpOptions = true)
@@ -33,7 +32,7 @@ public final class AdviseCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "FILE|DIR",
-            description = "the cluster, as with --state")
+            description = "a dump to read instead of the cluster, as with --state")
     private List<Path> files = new ArrayList<>();
 
     @Override

@@ -30,25 +30,25 @@ final class AskOptions {
     @Option(
             names = "--ask",
             description =
-                    "first ask the databases which members are current, through port-forwarding")
+                    "first query the databases for which members are in sync, through port-forwarding; not with a dump, --server or --now")
     private boolean wanted;
 
     @Option(
             names = "--allow-host-network",
-            description = "for queries: also connect to pods on the host's network")
+            description = "also query pods on the host network")
     private boolean hostNetwork;
 
     @Option(
             names = "--cluster-domain",
             paramLabel = "NAME",
-            description = "for queries: the domain of the cluster's DNS (default: cluster.local)")
+            description = "the cluster's DNS domain, which databases use in the names of members (default: cluster.local)")
     private Optional<String> domain = Optional.empty();
 
     @Option(
             names = "--ask-secret",
             paramLabel = "NAMESPACE/NAME",
             description =
-                    "for queries: a Secret that may be sent to pods that do not mount it; may be repeated")
+                    "allow logging in with this Secret, although the database's pods do not mount it and no preset names it; may be repeated")
     private List<String> secrets = new ArrayList<>();
 
     /** The databases of which the user was told that they are asked without {@code --ask}. */

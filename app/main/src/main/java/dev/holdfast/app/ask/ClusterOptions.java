@@ -56,8 +56,7 @@ final class ClusterOptions {
             names = "--state",
             paramLabel = "FILE|DIR",
             description =
-                    "what `holdfast dump` or `kubectl get nodes,pods,pv,pvc,... -A -o yaml` printed;"
-                            + " - is standard input; may be repeated")
+                    "read this dump instead of the cluster: the output of `holdfast dump` or `kubectl get -A -o yaml`, or a support bundle; - is standard input; may be repeated")
     private List<Path> state = new ArrayList<>();
 
     @Option(
@@ -79,8 +78,7 @@ final class ClusterOptions {
             names = "--now",
             paramLabel = "TIME",
             description =
-                    "evaluate as of this time, for example 2026-01-31T12:00:00Z (default: the newest"
-                            + " time in the state)")
+                    "evaluate as of this time, for example 2026-01-31T12:00:00Z (default for a dump: its newest timestamp)")
     private Optional<Instant> now = Optional.empty();
 
     /** Returns the value of {@code -n}. */

@@ -32,17 +32,15 @@ import picocli.CommandLine.Spec;
         name = "drain-check",
         header = "May this node be drained, or this pod evicted?",
         description =
-                "Says whether nodes may be drained together or a pod evicted now, and what stands in"
-                        + " the way. It also names PodDisruptionBudgets that block the drain."
-                        + " Without a node it prints a table of all.",
+                "Says whether nodes may be drained together now, or a pod evicted, and if not, why. It also names PodDisruptionBudgets that block the drain. Without a node, it checks each node separately.",
         footerHeading =
-                "%nEnds with 0 for yes, 1 for no and 2 for unknown; a table with its worst result.%n%nExamples:%n",
+                "%nExits with 0 for yes, 1 for no and 2 for unknown. For a table of all nodes, the worst result decides.%n%nExamples:%n",
         footer = {
             "  holdfast drain-check a1 && kubectl drain a1 --ignore-daemonsets",
             "  holdfast drain-check             # each node on its own",
             "  holdfast drain-check a1 a2       # both at the same time",
             "  holdfast drain-check -l topology.kubernetes.io/zone=a",
-            "  holdfast drain-check a1 --ask    # with what the databases say themselves",
+            "  holdfast drain-check a1 --ask    # query the databases first",
             "  holdfast drain-check a1 --watch  # until you end it with Ctrl-C",
             "  holdfast drain-check db/pay-1 --state cluster.yaml"
         },
@@ -64,14 +62,14 @@ public final class DrainCheckCommand implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "NODE|NAMESPACE/POD",
             description =
-                    "the nodes that are to be drained together, or one pod; with -n a pod's name only")
+                    "the nodes to drain together, or one pod. With -n, the pod's name is enough, unless a node has the same name")
     private List<String> names = new ArrayList<>();
 
     @Option(
             names = "--storage-node",
             paramLabel = "NODE",
             description =
-                    "the pod is a storage system's pod on this node: the copies there stop with it")
+                    "treat the pod as the storage system's pod on this node: evicting it takes the node's volume copies offline")
     private Optional<String> storageNode = Optional.empty();
 
     @Override

@@ -29,8 +29,7 @@ import tools.jackson.dataformat.yaml.YAMLWriteFeature;
         name = "dump",
         header = "Save a snapshot of the cluster's objects in a file",
         description =
-                "Prints what the questions need of a cluster, without Secrets and without settings"
-                        + " that no preset reads. It reads all namespaces unless -n names one.",
+                "Prints the cluster's objects with only the fields that Holdfast reads, and without Secrets. Names, labels and images remain. It reads all namespaces, unless -n selects one of a running cluster. Given files, it strips their unused fields.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  holdfast dump > dump.yaml  # then: holdfast survive dump.yaml",
@@ -44,7 +43,7 @@ public final class DumpCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "FILE|DIR",
-            description = "the cluster, as with --state")
+            description = "a dump to read instead of the cluster, as with --state")
     private List<Path> files = new ArrayList<>();
 
     @Option(

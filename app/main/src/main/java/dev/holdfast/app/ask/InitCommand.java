@@ -25,8 +25,7 @@ import picocli.CommandLine.Spec;
         name = "init",
         header = "Print policies for databases that have none",
         description =
-                "Prints policies for the databases that have none, as is usual for each, to be read"
-                        + " and applied.",
+                "Prints a policy for each database that has none, based on the software's usual settings. Review the policies before you apply them.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  holdfast init > policies.yaml  # then read it, and kubectl apply -f it",
@@ -40,13 +39,13 @@ public final class InitCommand implements Callable<Integer> {
 
     @Option(
             names = "--enforce",
-            description = "set enforcement: Enforce in each policy that does not rest on a guess")
+            description = "set enforcement: Enforce, except in policies for which Holdfast had to guess")
     private boolean enforce;
 
     @Parameters(
             arity = "0..*",
             paramLabel = "FILE|DIR",
-            description = "the cluster, as with --state")
+            description = "a dump to read instead of the cluster, as with --state")
     private List<Path> files = new ArrayList<>();
 
     @Override

@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
         name = "lint",
         header = "Check policies and reports",
         description =
-                "Says what is wrong or doubtful about policies and DataReports, on their own or against a cluster.",
+                "Prints errors and warnings about policies and DataReports. Given a cluster, it also checks them against that cluster.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  holdfast lint  # the policies of your cluster",
@@ -37,21 +37,20 @@ public final class LintCommand implements Callable<Integer> {
             names = "--policy",
             paramLabel = "FILE|DIR",
             description =
-                    "policies or reports to check; without this those in the state; may be repeated")
+                    "check only these policies or reports (default: those in the cluster or dump); may be repeated")
     private List<Path> policies = new ArrayList<>();
 
     @Option(
             names = "--state",
             paramLabel = "FILE|DIR",
             description =
-                    "the cluster that they are for (what `holdfast dump` printed); may be"
-                            + " repeated")
+                    "a dump of the cluster to check them against; may be repeated")
     private List<Path> state = new ArrayList<>();
 
     @Parameters(
             arity = "0..*",
             paramLabel = "FILE|DIR",
-            description = "policies, reports, the cluster, or all of them")
+            description = "files with policies, reports, cluster objects, or all of these")
     private List<Path> files = new ArrayList<>();
 
     @Mixin private StateOptions options = new StateOptions();
@@ -60,8 +59,7 @@ public final class LintCommand implements Callable<Integer> {
             names = "--fail-on",
             defaultValue = "error",
             description =
-                    "end with 1 for an error, for an error or a warning, or never: error, warning"
-                            + " or none (default: error)")
+                    "what makes the command exit with 1: error, warning (which includes errors) or none (default: error)")
     private FailOn failOn = FailOn.error;
 
     @Mixin private OutputOptions.Plain output = new OutputOptions.Plain();

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
         name = "locality",
         header = "Which pods run on a node that has their data?",
         description =
-                "Lists each pod with a replicated volume: its node, its copies, and what would bring them together.",
+                "Lists each pod with a replicated volume, its node, and the nodes with the volume's copies. For a remote pod, it says what would make the pod local.",
         footerHeading = "%nExamples:%n",
         footer = {"  holdfast locality -A", "  holdfast locality cluster.yaml -o json"},
         mixinStandardHelpOptions = true)
@@ -37,7 +37,7 @@ public final class LocalityCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "FILE|DIR",
-            description = "the cluster, as with --state")
+            description = "a dump to read instead of the cluster, as with --state")
     private List<Path> files = new ArrayList<>();
 
     @Override

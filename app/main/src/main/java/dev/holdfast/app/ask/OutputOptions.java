@@ -32,7 +32,7 @@ abstract class OutputOptions {
 
     /** The options of a command whose answer may be long. */
     static final class WithVerbose extends Plain {
-        @Option(names = "--verbose", description = "leave nothing out, however long the result is")
+        @Option(names = "--verbose", description = "do not shorten long output")
         private boolean verbose;
 
         @Override
@@ -43,7 +43,7 @@ abstract class OutputOptions {
 
     /** The options of a command with a JUnit report. */
     static final class WithReport extends OutputOptions {
-        @Option(names = "--verbose", description = "leave nothing out, however long the result is")
+        @Option(names = "--verbose", description = "do not shorten long output")
         private boolean verbose;
 
         @Override

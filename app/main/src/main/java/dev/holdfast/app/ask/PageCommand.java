@@ -35,8 +35,7 @@ import picocli.CommandLine.Spec;
         name = "page",
         header = "Open the web UI",
         description =
-                "Shows in your browser which databases survive what. Reads the cluster with your own"
-                        + " permissions, and serves only whoever has the URL that it prints.",
+                "Serves a web UI that shows where pods and their data are, and which failures they survive. It reads the cluster with your permissions. Only someone with the printed URL can open it.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  holdfast page               # the cluster of your kubeconfig",
@@ -51,14 +50,14 @@ public final class PageCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "FILE|DIR",
-            description = "the cluster, as with --state")
+            description = "a dump to read instead of the cluster, as with --state")
     private List<Path> files = new ArrayList<>();
 
     @Option(
             names = "--port",
             paramLabel = "PORT",
             defaultValue = "9445",
-            description = "default 9445; 0 for any free one")
+            description = "port of the web UI; 0 picks a free port (default: 9445)")
     private int port;
 
     @Override

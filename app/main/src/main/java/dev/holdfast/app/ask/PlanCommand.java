@@ -50,9 +50,8 @@ import picocli.CommandLine.Parameters;
         name = "plan",
         header = "What would happen after a change or a failure?",
         description =
-                "Says where the members of a database would run, and what its data would then"
-                        + " survive. Nothing changes.",
-        footerHeading = "%nEnds with 0 for yes, 1 for no and 2 for unknown.%n%nExamples:%n",
+                "Simulates a change or a failure. Says where the pods would run, and which failures their data would survive. It changes nothing.",
+        footerHeading = "%nExits with 0 for yes, 1 for no and 2 for unknown.%n%nExamples:%n",
         footer = {
             "  holdfast plan -f store.yaml --state cluster.yaml  # a new database",
             "  helm template store CHART | holdfast plan -f - -n db",
@@ -74,32 +73,30 @@ public final class PlanCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "sts/NAME|NAMESPACE/NAME",
             description =
-                    "a StatefulSet or a database that is there (default: those of -f, else all databases)")
+                    "an existing StatefulSet, or a database by the name that Holdfast prints (default: the databases in -f, else all)")
     private Optional<String> name = Optional.empty();
 
     @Option(
             names = {"-f", "--filename"},
             paramLabel = "FILE|DIR",
             description =
-                    "manifests that are taken as applied, for example a StatefulSet, a Deployment or a resource of CloudNativePG, Strimzi, ECK, Zalando's postgres-operator or the Prometheus operator; - is standard"
-                            + " input; may be repeated")
+                    "simulate applying these manifests: workloads, policies, or resources of CloudNativePG, Strimzi, ECK, Zalando's postgres-operator or the Prometheus operator. A policy replaces the stored policy of the same name; - is standard input; may be repeated")
     private List<Path> manifests = new ArrayList<>();
 
-    @Option(names = "--replicas", paramLabel = "N", description = "with another number of replicas")
+    @Option(names = "--replicas", paramLabel = "N", description = "simulate scaling to N replicas. For 0, yes means that stopping keeps the data")
     private Optional<Integer> replicas = Optional.empty();
 
     @Option(
             names = "--drain",
             paramLabel = "NODE",
-            description = "with this node drained; may be repeated")
+            description = "simulate draining this node; may be repeated")
     private List<String> drain = new ArrayList<>();
 
     @Option(
             names = "--lose",
             paramLabel = "DOMAIN=VALUE",
             description =
-                    "then without this failure domain, for example zone=a or node=a1; may be"
-                            + " repeated")
+                    "simulate losing these nodes after the other changes: zone=a, node=a1, or any node label; may be repeated")
     private List<String> lose = new ArrayList<>();
 
     @Override

@@ -22,7 +22,7 @@ final class ReplaceOption {
     @Option(
             names = "--replace",
             description =
-                    "the nodes are replaced, not restarted: the volumes on their disks are lost")
+                    "the nodes are replaced, not restarted, so the data on their disks is destroyed")
     private boolean wanted;
 
     @Mixin private TrustOption trust = new TrustOption();

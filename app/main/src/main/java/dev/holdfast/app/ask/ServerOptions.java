@@ -48,19 +48,19 @@ final class ServerOptions {
             names = "--server",
             paramLabel = "URL",
             description =
-                    "query this Holdfast instead of the cluster, for example http://localhost:9445")
+                    "query this Holdfast instead of the cluster. The URL needs https://, except on this machine, as in http://localhost:9445")
     private Optional<URI> server = Optional.empty();
 
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description = "the token for --server (default: that of the kubeconfig's context)")
+            description = "a file with a Kubernetes token for --server (default: the kubeconfig's token)")
     private Optional<Path> tokenFile = Optional.empty();
 
     @Option(
             names = "--certificate-authority",
             paramLabel = "FILE",
-            description = "PEM; trust this authority of --server, too")
+            description = "also trust the CA in this PEM file for --server")
     private Optional<Path> authority = Optional.empty();
 
     /** Returns whether {@code --server} was given. */

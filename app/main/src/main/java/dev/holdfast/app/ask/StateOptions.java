@@ -56,27 +56,26 @@ final class StateOptions {
     @Option(
             names = {"-n", "--namespace"},
             paramLabel = "NAME",
-            description = "look at this namespace (default: the context's, else all)")
+            description = "read this namespace (default: the context's namespace, else all)")
     private Optional<String> namespace = Optional.empty();
 
     @Option(
             names = {"-A", "--all-namespaces"},
-            description = "look at all namespaces")
+            description = "read all namespaces")
     private boolean everywhere;
 
     @Option(
             names = "--profile",
             paramLabel = "FILE",
             description =
-                    "the profile of another storage system, as in source.profiles of serve; may be"
-                            + " repeated")
+                    "a profile for a storage system that Holdfast does not know; may be repeated")
     private List<Path> profiles = new ArrayList<>();
 
     @Option(
             names = "--storage",
             paramLabel = "PROFILE=SERVER",
             description =
-                    "query linstor, mayastor or portworx for the copies of volumes. SERVER is NAMESPACE/SERVICE:PORT or a URL. After commas, token, ca, certificate and key may follow as KEY=FILE; may be repeated")
+                    "query linstor, mayastor or portworx for the copies of volumes. SERVER is NAMESPACE/SERVICE:PORT or a URL. After commas, you can add token=FILE, ca=FILE, certificate=FILE and key=FILE; may be repeated")
     private List<String> servers = new ArrayList<>();
 
     /**

@@ -35,7 +35,7 @@ public final class StatusCommand implements Callable<Integer> {
     @Option(
             names = {"-n", "--namespace"},
             paramLabel = "NAME",
-            description = "of the installation (default: that of its webhooks, else holdfast)")
+            description = "Holdfast's namespace (default: the one in its webhook configuration, else holdfast)")
     private Optional<String> namespace = Optional.empty();
 
     @Option(

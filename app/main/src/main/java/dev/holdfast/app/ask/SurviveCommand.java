@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
             "  holdfast survive                 # the cluster of your kubeconfig",
             "  holdfast survive -n db --advice  # one namespace, with all fixes",
             "  holdfast survive --fail-on no    # for a CI job; -o junit is its report",
-            "  holdfast survive --ask           # with what the databases say themselves",
+            "  holdfast survive --ask           # query the databases first",
             "  holdfast survive --watch         # again whenever the result changes",
             "  holdfast survive -n db --server https://holdfast.example",
             "  holdfast survive cluster.yaml    # what kubectl get ... -o yaml printed",
@@ -57,7 +57,7 @@ public final class SurviveCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "FILE|DIR",
-            description = "the cluster, as with --state")
+            description = "a dump to read instead of the cluster, as with --state")
     private List<Path> files = new ArrayList<>();
 
     @Option(
@@ -65,14 +65,14 @@ public final class SurviveCommand implements Callable<Integer> {
             description = "also list all changes that let the database tolerate a failure")
     private boolean advice;
 
-    @Option(names = "--exposure", description = "also say how close the data is to a loss now")
+    @Option(names = "--exposure", description = "also print how much of the data is unavailable or at risk right now")
     private boolean exposure;
 
     @Option(
             names = "--fail-on",
             paramLabel = "ANSWER",
             description =
-                    "no: end with 1 for a no; unknown: also with 2 for an unknown (default: none)")
+                    "which results fail the command. With `no`, exit with 1 if a database would not survive. With `unknown`, also exit with 2 if a result is unknown (default: none, which exits with 0 for any result)")
     private FailOn failOn = FailOn.none;
 
     @Override

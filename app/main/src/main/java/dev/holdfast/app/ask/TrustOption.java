@@ -13,7 +13,7 @@ public final class TrustOption {
             paramLabel = "NAMESPACE/NAME",
             split = ",",
             description =
-                    "you have checked that the other members of this database have the data of a disk that is destroyed. It covers only the disks that exist now; may be repeated")
+                    "confirm that this database's other members have all data of a disk that will be destroyed. Check that first. It covers only the disks that exist now; may be repeated")
     private Set<String> names = new TreeSet<>();
 
     /**

@@ -29,8 +29,7 @@ final class WatchOption {
     @Option(
             names = {"-w", "--watch"},
             description =
-                    "check again every 15 seconds, and print the result when it has changed; Ctrl-C"
-                            + " ends it")
+                    "check again every 15 seconds until Ctrl-C, and print each changed result")
     private boolean watch;
 
     /** A question of the command line. */

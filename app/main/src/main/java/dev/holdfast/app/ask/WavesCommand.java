@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
                 "Says which nodes may be down together, and in which order. It also names the nodes that cannot be drained, and the PodDisruptionBudgets that slow the drain. It"
                         + " changes nothing.",
         footerHeading =
-                "%nEnds with 0 if each node has a wave, 1 if one is blocked, and 2 for unknown.%n%nExamples:%n",
+                "%nExits with 0 if each node has a wave, 1 if a node cannot be drained, and 2 for unknown.%n%nExamples:%n",
         footer = {
             "  holdfast waves",
             "  holdfast waves -l topology.kubernetes.io/zone=c --max 2",

@@ -29,8 +29,7 @@ import picocli.CommandLine.Spec;
         name = "why",
         header = "Where may this pod run, and why not elsewhere?",
         description =
-                "Says on which nodes a pod may run and why not on the others, and where its data"
-                        + " is.",
+                "Lists the nodes that a pod may run on, why the other nodes are refused, and where the pod's data is.",
         footerHeading = "%nExamples:%n",
         footer = {"  holdfast why db/pay-3", "  holdfast why db/pay-3 --state cluster.yaml"},
         mixinStandardHelpOptions = true)
@@ -42,7 +41,7 @@ public final class WhyCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "NAMESPACE/POD",
-            description = "the pod; POD alone is one of -n or of the context")
+            description = "the pod. Without NAMESPACE, -n or the context gives the namespace")
     private String name = "";
 
     @Override

@@ -49,14 +49,14 @@ public final class CertsCommand implements Runnable {
             names = "--kubeconfig",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "how to reach the API server; your own without it")
+            description = "the kubeconfig to use (default: as kubectl finds it)")
     private Optional<Path> kubeconfig = Optional.empty();
 
     @Option(
             names = {"-n", "--namespace"},
             defaultValue = "holdfast",
             scope = ScopeType.INHERIT,
-            description = "of the installation; default ${DEFAULT-VALUE}")
+            description = "Holdfast's namespace (default: ${DEFAULT-VALUE})")
     private String namespace = "";
 
     @Option(
@@ -64,9 +64,9 @@ public final class CertsCommand implements Runnable {
             defaultValue = "holdfast-ca",
             scope = ScopeType.INHERIT,
             description =
-                    "certificates.secret of serve, or for repair "
+                    "the Secret with the certificate authority (certificates.secret). repair also takes "
                             + ExtenderSecret.NAME
-                            + "; default ${DEFAULT-VALUE}")
+                            + " (default: ${DEFAULT-VALUE})")
     private String secret = "";
 
     @Override
@@ -76,7 +76,7 @@ public final class CertsCommand implements Runnable {
 
     @Command(
             name = "status",
-            description = "Which roots there are, until when, and who trusts them.",
+            description = "Lists the root certificates, when they expire, and who trusts them.",
             mixinStandardHelpOptions = true)
     int status() throws CommandFailed {
         requireRotatingAuthority();
@@ -90,7 +90,7 @@ public final class CertsCommand implements Runnable {
 
     @Command(
             name = "rotate",
-            description = "Lets the next root sign now instead of at the end of the year.",
+            description = "Switches to the next root certificate now, instead of at the yearly rotation.",
             mixinStandardHelpOptions = true)
     int rotate() throws CommandFailed {
         requireRotatingAuthority();
@@ -107,14 +107,13 @@ public final class CertsCommand implements Runnable {
 
     @Command(
             name = "repair",
-            description = "Makes a new authority, for example when the Secret was stolen.",
+            description = "Creates a new certificate authority, for example after its Secret was stolen.",
             mixinStandardHelpOptions = true)
     int repair(
             @Option(
                             names = "--yes",
                             description =
-                                    "I know that callers refuse Holdfast until they trust the new"
-                                            + " authority")
+                                    "confirm that calls to Holdfast may fail until the callers trust the new certificate authority")
                     boolean yes)
             throws CommandFailed {
         if (secret.equals(ExtenderSecret.NAME)) {

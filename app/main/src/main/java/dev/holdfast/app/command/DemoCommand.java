@@ -35,21 +35,21 @@ public final class DemoCommand implements Callable<Integer> {
             names = "--extender-port",
             paramLabel = "PORT",
             defaultValue = "9446",
-            description = "also of the webhook; default 9446")
+            description = "port of the extender and the webhook (default: 9446)")
     private int extenderPort;
 
     @Option(
             names = "--probes-port",
             paramLabel = "PORT",
             defaultValue = "9440",
-            description = "default 9440")
+            description = "port of the probes (default: 9440)")
     private int probesPort;
 
     @Option(
             names = "--page-port",
             paramLabel = "PORT",
             defaultValue = "9445",
-            description = "default 9445")
+            description = "port of the web UI and the dry-run API (default: 9445)")
     private int pagePort;
 
     @Override

@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
         name = "scheduler-config",
         header = "Print a configuration for kube-scheduler",
         description =
-                "Prints a KubeSchedulerConfiguration that asks Holdfast. With --distribution it is for the cluster's own kube-scheduler, and made from the installed chart. Otherwise it is for a second scheduler.",
+                "Prints a KubeSchedulerConfiguration that calls Holdfast. With --distribution, the file is for the cluster's own kube-scheduler, and is made from the installed chart. Otherwise it is for a second scheduler.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  holdfast scheduler-config --distribution kubeadm  # holds a private key",
@@ -75,47 +75,47 @@ public final class SchedulerConfigCommand implements Callable<Integer> {
     @Option(
             names = "--existing",
             description =
-                    "only the part to add to the configuration of a kube-scheduler that is there already")
+                    "print only the part to add to an existing kube-scheduler configuration")
     private boolean existing;
 
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "configuration of serve, whose deadline kube-scheduler is to wait for")
+            description = "the configuration file of holdfast serve. Its deadline sets kube-scheduler's timeout")
     private Optional<Path> config = Optional.empty();
 
-    @Option(names = "--url", defaultValue = PLAIN_URL, description = "default ${DEFAULT-VALUE}")
+    @Option(names = "--url", defaultValue = PLAIN_URL, description = "the URL of Holdfast's extender (default: ${DEFAULT-VALUE})")
     private String url = "";
 
     @Option(
             names = "--name",
             defaultValue = "holdfast-scheduler",
-            description = "default ${DEFAULT-VALUE}")
+            description = "the scheduler's name (default: ${DEFAULT-VALUE})")
     private String name = "";
 
     @Option(
             names = {"-n", "--namespace"},
             defaultValue = "holdfast",
-            description = "of the installation, and of the lease; default ${DEFAULT-VALUE}")
+            description = "the namespace of Holdfast and of the scheduler's Lease (default: ${DEFAULT-VALUE})")
     private String namespace = "";
 
     @Option(
             names = "--scheduler-kubeconfig",
-            description = "of kube-scheduler; in-cluster without it")
+            description = "the path of kube-scheduler's kubeconfig (default: its service account)")
     private Optional<String> kubeconfig = Optional.empty();
 
-    @Option(names = "--ca-file", description = "CA of an https url, as kube-scheduler finds it")
+    @Option(names = "--ca-file", description = "the CA file for an https --url, as a path that kube-scheduler can read")
     private Optional<String> caFile = Optional.empty();
 
     @Option(names = "--cert-file", description = "client certificate of kube-scheduler")
     private Optional<String> certFile = Optional.empty();
 
-    @Option(names = "--key-file", description = "its key")
+    @Option(names = "--key-file", description = "the key of that client certificate")
     private Optional<String> keyFile = Optional.empty();
 
     @Option(
             names = "--server-name",
-            description = "name in the certificate, where an https url has an address instead")
+            description = "the name in Holdfast's certificate, if an https --url has an IP address")
     private Optional<String> serverName = Optional.empty();
 
     @Option(
@@ -128,7 +128,7 @@ public final class SchedulerConfigCommand implements Callable<Integer> {
     @Option(
             names = "--ignorable",
             description =
-                    "members are placed without Holdfast while it is down (with failurePolicy: Ignore)")
+                    "let kube-scheduler place database pods without Holdfast while Holdfast is down (use with failurePolicy: Ignore)")
     private boolean ignorable;
 
     @Override

@@ -38,7 +38,7 @@ public final class ServeCommand implements Callable<Integer> {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "YAML configuration; flags win over it")
+            description = "a YAML configuration file; options override it")
     private Optional<Path> config = Optional.empty();
 
     @Option(
@@ -51,13 +51,13 @@ public final class ServeCommand implements Callable<Integer> {
             names = "--profile",
             paramLabel = "FILE",
             description =
-                    "the profile of another storage system, instead of source.profiles; may be repeated")
+                    "a profile for a storage system that Holdfast does not know. Overrides source.profiles; may be repeated")
     private List<Path> profiles = new ArrayList<>();
 
     @Option(
             names = "--kubeconfig",
             paramLabel = "FILE",
-            description = "how to reach the API server")
+            description = "the kubeconfig to use")
     private Optional<Path> kubeconfig = Optional.empty();
 
     @Option(
@@ -69,19 +69,19 @@ public final class ServeCommand implements Callable<Integer> {
     @Option(
             names = "--probes-port",
             paramLabel = "PORT",
-            description = "port for probes, and on loopback for metrics (default 9440)")
+            description = "port of the probes. It also serves metrics if it listens on loopback (default 9440)")
     private Optional<Integer> probesPort = Optional.empty();
 
     @Option(
             names = "--metrics-port",
             paramLabel = "PORT",
             description =
-                    "port for metrics over TLS, for a token (default 9444, and none on loopback)")
+                    "port that serves metrics over TLS to callers with a token (default 9444; off when listening on loopback)")
     private Optional<Integer> metricsPort = Optional.empty();
 
     @Option(
             names = "--anonymous-metrics",
-            description = "give everybody the metrics, on the port for probes")
+            description = "serve metrics without a token, on the port of the probes")
     private boolean anonymousMetrics;
 
     @Option(
@@ -93,7 +93,7 @@ public final class ServeCommand implements Callable<Integer> {
     @Option(
             names = "--host",
             paramLabel = "ADDRESS",
-            description = "address of all listeners but that of the web UI")
+            description = "the address to listen on, for all ports except the web UI's")
     private Optional<String> host = Optional.empty();
 
     @Override

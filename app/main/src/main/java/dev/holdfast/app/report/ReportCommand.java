@@ -26,8 +26,7 @@ import picocli.CommandLine.Spec;
         name = "report",
         header = "Run the reporter, which queries the databases",
         description =
-                "Asks your databases which members are current, and keeps a DataReport for each."
-                        + " It must reach the addresses of their pods.",
+                "Queries your databases for which members are in sync, and writes a DataReport for each database. It must be able to reach the pods' IP addresses.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  holdfast report -A                     # until it is stopped",
@@ -47,13 +46,13 @@ public final class ReportCommand implements Callable<Integer> {
     @Option(
             names = "--kubeconfig",
             paramLabel = "FILE",
-            description = "the cluster of this file (default: as kubectl finds it)")
+            description = "the kubeconfig to use (default: as kubectl finds it)")
     private Optional<Path> kubeconfig = Optional.empty();
 
     @Option(
             names = "--context",
             paramLabel = "NAME",
-            description = "the cluster of this context of the kubeconfig")
+            description = "the context of the kubeconfig to use")
     private Optional<String> context = Optional.empty();
 
     @Option(
@@ -70,17 +69,17 @@ public final class ReportCommand implements Callable<Integer> {
     @Option(
             names = "--preset",
             paramLabel = "FILE",
-            description = "how one more database is found and asked; may be repeated")
+            description = "a preset for a database that Holdfast does not know; may be repeated")
     private List<Path> presets = new ArrayList<>();
 
     @Option(
             names = "--allow-host-network",
-            description = "also connect to pods on the host's network")
+            description = "also query pods on the host network")
     private boolean hostNetwork;
 
     @Option(
             names = "--once",
-            description = "ask each database one time; end with 2 if one could not be asked")
+            description = "query each database once, and delete no report. Exits with 2 if a query fails")
     private boolean once;
 
     @Option(names = "--dry-run", description = "with --once: print the reports, and write none")
@@ -96,25 +95,25 @@ public final class ReportCommand implements Callable<Integer> {
             names = "--probes-port",
             paramLabel = "PORT",
             defaultValue = "9440",
-            description = "port for probes, and on loopback for metrics (default 9440)")
+            description = "port of the probes. It also serves metrics if it listens on loopback (default 9440)")
     private int port;
 
     @Option(
             names = "--metrics-port",
             paramLabel = "PORT",
             description =
-                    "port for metrics over TLS, for a token (default 9444, and none on loopback)")
+                    "port that serves metrics over TLS to callers with a token (default 9444; off when listening on loopback)")
     private Optional<Integer> metricsPort = Optional.empty();
 
     @Option(
             names = "--anonymous-metrics",
-            description = "give everybody the metrics, on the port for probes")
+            description = "serve metrics without a token, on the port of the probes")
     private boolean anonymousMetrics;
 
     @Option(
             names = "--host",
             paramLabel = "ADDRESS",
-            description = "address of these ports (default: all)")
+            description = "the address to listen on (default: all)")
     private String host = "0.0.0.0";
 
     @Override
