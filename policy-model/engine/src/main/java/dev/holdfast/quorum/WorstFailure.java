@@ -13,6 +13,9 @@ import java.util.List;
  *
  * <p>More failures never raise a margin, so only failures of the size that the goal names are
  * checked.
+ *
+ * <p>The search is limited in steps. Beyond the limit, the margin becomes two bounds, and the
+ * result is unknown if these disagree about the goal.
  */
 final class WorstFailure {
     /**

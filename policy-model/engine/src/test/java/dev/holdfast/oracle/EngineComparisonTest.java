@@ -17,6 +17,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * The engine against the reference on random worlds: equal where everything is known; where
  * something is not, the engine may say unknown, but never what some completion contradicts.
+ *
+ * <p>{@code -Dholdfast.worlds=1000000} tries more worlds.
  */
 class EngineComparisonTest {
     private static final AtomicInteger DECIDED = new AtomicInteger();

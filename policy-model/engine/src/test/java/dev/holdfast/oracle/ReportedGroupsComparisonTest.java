@@ -23,7 +23,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The engine against the enumeration of all failures, choices and unknowns of reported groups. */
+/**
+ * The engine against the enumeration of all failures, choices and unknowns of reported groups.
+ *
+ * <p>{@code -Dholdfast.worlds=1000000} tries more worlds.
+ */
 final class ReportedGroupsComparisonTest {
     private static final int WORLDS = Integer.getInteger("holdfast.worlds", 1500);
     private static final List<String> OPERATIONS = List.of("Read", "Write", "Data");

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+/** The harness's cluster does what its methods say. */
 @Tag("full")
 @ControlPlane
 class ClusterKT {

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+/** The harness's kube-schedulers do what their methods say. */
 @Tag("full")
 @ControlPlane(scheduler = Scheduler.MANUAL)
 class SchedulersKT {

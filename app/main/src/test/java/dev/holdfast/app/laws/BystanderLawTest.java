@@ -32,7 +32,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A bystander changes nothing. Nor do the names of nodes, or the order of objects. */
+/**
+ * A bystander changes nothing. Nor do the names of nodes, or the order of objects.
+ *
+ * <p>A bystander is a pod that only has a database's labels. {@code -Dholdfast.seed=N} makes other
+ * choices.
+ */
 final class BystanderLawTest {
     private static final Set<Bystander> TRIED = EnumSet.noneOf(Bystander.class);
 

@@ -30,7 +30,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** What Holdfast says about another size is what it says once the database has that size. */
+/**
+ * What Holdfast says about another size is what it says once the database has that size.
+ *
+ * <p>Advice must make its goals hold. A primary may restart beside a broken replica, and a healthy
+ * database may shrink to its former size. {@code -Dholdfast.seed=N} makes other choices.
+ */
 final class OtherSizesTest {
     private static final List<String> NODES =
             List.of("a1", "a2", "a3", "b1", "b2", "b3", "c1", "c2", "c3");

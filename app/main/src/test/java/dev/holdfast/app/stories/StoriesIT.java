@@ -5,7 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@link StoriesTest} on many more seeds. */
+/**
+ * {@link StoriesTest} on many more seeds.
+ *
+ * <p>{@code -Dholdfast.stories=N} sets how many stories run, and {@code -Dholdfast.seed=N} runs one
+ * again.
+ */
 @Tag("full")
 final class StoriesIT {
     @Test

@@ -21,7 +21,39 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** Nobody is worse off with Holdfast than without it, whichever database they run. */
+/**
+ * Nobody is worse off with Holdfast than without it, whichever database they run.
+ *
+ * <p>A {@link Story} is a random life of one database: it is scaled, rolled, drained, stopped and
+ * deleted, while nodes and zones fill up, fail and heal. The presets, generated policies, the pod
+ * webhook, placement and the guard are real. The StatefulSet controller, the scheduler and the
+ * disks are small models. {@link Harm.Promise} lists what must hold after each step that changes
+ * something, and after each long wait. The test also fails if no story has reached one of these
+ * checks.
+ *
+ * <p>Stories with a negative seed run on the model of Longhorn, half of them with {@code
+ * dataLocality: Required}. Their copies fail, move, are rebuilt and lose their disks. Holdfast sees
+ * only the model's objects, while the test knows which disks have the last write. From {@link
+ * Story#FOLLOWING} down, each volume has one copy that follows its pod.
+ *
+ * <p>Stories from {@link Story#ENDANGERED} destroy local disks, and check only {@code --replace}
+ * and {@code move}, against {@link LastWrites}. No yes may leave the last write only on disks that
+ * are destroyed or being deleted. From {@link Story#WIPED}, another tool also installs nodes again
+ * under their old names, and a quarter of the databases keep their data in a hostPath. A yes is
+ * excused where Kubernetes has forgotten what Holdfast needs, and the test fails if too many
+ * stories need that excuse. With a report, only a hostPath that its pod left without a cordon is
+ * excused, and a database whose report cannot see missing data. A node whose data old and healthy
+ * members have must get a yes.
+ *
+ * <p>Stories from {@link Story#CHANGING} change a healthy cluster: Deployments roll with each
+ * strategy, Jobs choose the disks of instances, and an autoscaler removes underused nodes. Each
+ * goal that held before a change must hold after it under {@code Enforce}.
+ *
+ * <p>All stories run to their end. For each broken promise, the test then prints all seeds, and the
+ * shortest story of the first. {@code -Dholdfast.seed=N} runs one story again, and {@code
+ * -Dholdfast.stories=N} sets how many run. A harmless fault that is not fixed goes into {@link
+ * KnownFault}, with its cause and a seed.
+ */
 final class StoriesTest {
     /**
      * Static pods and what stands for them have no owner's spec. Any RabbitMQ of three is a guess.

@@ -22,6 +22,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Seeded drains beside a Longhorn that learns late. The model knows which disks have the last
  * write.
+ *
+ * <p>The real drain runs with and without {@code --replace}, with crashes, and with volumes that
+ * are detached or lack a PVC or a PersistentVolume. An administrator follows its advice, adds
+ * replicas and runs it again. No run may destroy the last write, and a drain that the dry run
+ * allows must exit with 0. {@code -Dholdfast.seed=N} runs one story again, and {@code
+ * -Dholdfast.stories=N} sets how many run.
  */
 final class DrainStoriesTest extends Drains {
     /** Copies that must all move, beside a node that takes none. */

@@ -15,7 +15,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Has a control plane of its own, because others that watched the API server do not recover. */
+/**
+ * Has a control plane of its own, because others that watched the API server do not recover.
+ *
+ * <p>The view must follow a cluster whose etcd was restored.
+ */
 @Tag("full")
 @ControlPlane(scheduler = Scheduler.MANUAL)
 class RestoredEtcdKT {

@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Limits how many changes the search for advice may try for one answer. It counts steps and not
  * time, so that a busy machine gives the same advice. Not thread-safe.
+ *
+ * <p>When the budget is spent, the advice so far is shown. A yes or a no never changes.
  */
 public final class SearchBudget {
     private final @Nullable SearchBudget whole;

@@ -30,6 +30,10 @@ import org.junit.jupiter.api.Timeout;
  * of which schedules every pod: no database ever has two members in one zone, whoever dies
  * meanwhile. One more database has another kube-scheduler, which goes on without the guard while no
  * instance answers; that is counted. {@code -Dholdfast.rounds=134} binds 2,010 members.
+ *
+ * <p>The last lines of the output give the rate, the time that the webhook added, and how many
+ * members the other kube-scheduler bound without the guard. {@code -Dholdfast.seed=2} kills other
+ * processes.
  */
 @SharedInstallation
 class BindingsKT {

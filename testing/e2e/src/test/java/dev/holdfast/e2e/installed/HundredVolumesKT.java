@@ -11,7 +11,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The long form of {@link VolumesKT}; {@code -Dholdfast.databases=20} makes it shorter. */
+/**
+ * The long form of {@link VolumesKT}; {@code -Dholdfast.databases=20} makes it shorter.
+ *
+ * <p>100 databases on zonal disks and 100 on local volumes start while a zone is cordoned or full
+ * and processes are killed. No two members of a database get one zone, and all run in the end.
+ * {@code -Dholdfast.seed=2} kills other processes.
+ */
 @Tag("full")
 @Tag("old-kubernetes")
 @ControlPlane(nodeMonitorGracePeriodSeconds = 120)

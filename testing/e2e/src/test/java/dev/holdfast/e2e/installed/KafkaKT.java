@@ -36,6 +36,8 @@ import org.junit.jupiter.api.Test;
 /**
  * Three real Kafka brokers are the processes of three Ready pods. One is out of the ISR, and the
  * node of another is drained. The test does the kubelet's part: it stops an evicted pod's process.
+ *
+ * <p>The drain must wait, and no write may fail.
  */
 @Tag("full")
 @ControlPlane

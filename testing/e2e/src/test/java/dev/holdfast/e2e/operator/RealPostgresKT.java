@@ -35,6 +35,10 @@ import org.junit.jupiter.api.io.TempDir;
  * CloudNativePG with real PostgreSQL under real kubelets: three synchronous instances on local
  * disks, and a client that writes all the time. The same steps run without Holdfast, and then with
  * the packaged chart. {@code -Dholdfast.seed=2} gives them another order.
+ *
+ * <p>PostgreSQL must lose no acknowledged write during drains, with a standby that is behind, and
+ * in a power cut. A drain may pause writes for less than 20 s if the primary changes, and otherwise
+ * for less than 5 s. The test prints the pauses, and needs root.
  */
 @Tag("full")
 @ControlPlane(

@@ -16,6 +16,9 @@ import org.junit.jupiter.api.Test;
 /**
  * A made-up cluster with the labels, volumes and budgets of default installations. CloudNativePG is
  * the real operator, and Holdfast is not installed.
+ *
+ * <p>{@code holdfast drain --all} must drain every node, once the user has accepted what it printed
+ * at its start.
  */
 @ControlPlane(nodeMonitorGracePeriodSeconds = 50)
 @Tag("full")

@@ -34,6 +34,9 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
  * Listed zones and placeholders, with the configuration and the permissions that the chart gives.
  * The default kube-scheduler does not ask Holdfast, so it judges placeholders as an autoscaler
  * does.
+ *
+ * <p>The test with the real cluster-autoscaler is skipped unless {@code
+ * -Dholdfast.cluster-autoscaler=PROGRAM} names a build with the kwok provider.
  */
 @ControlPlane(scheduler = Scheduler.MANUAL, shared = true)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -34,6 +34,9 @@ import tools.jackson.databind.json.JsonMapper;
  * Plans a manifest and applies it. The pods start if and only if the plan said so, and {@code
  * survive} agrees about each goal. It also plans edits of workloads that run; see {@link
  * UpdateTrial}.
+ *
+ * <p>{@code -Dholdfast.mixes=N}, {@code -Dholdfast.edits=N} and {@code -Dholdfast.seed=N} choose
+ * other manifests and edits.
  */
 @ControlPlane(nodeMonitorGracePeriodSeconds = 300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Plans edits of a running Cluster, and applies them to the real CloudNativePG; see {@link
  * UpdateTrial}.
+ *
+ * <p>{@code -Dholdfast.edits=N} and {@code -Dholdfast.seed=N} choose other edits.
  */
 @ControlPlane(nodeMonitorGracePeriodSeconds = 300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

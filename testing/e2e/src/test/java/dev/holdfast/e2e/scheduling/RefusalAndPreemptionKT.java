@@ -35,7 +35,12 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What a refusal costs a real kube-scheduler, and who dies for whom. */
+/**
+ * What a refusal costs a real kube-scheduler, and who dies for whom.
+ *
+ * <p>It also compares {@code plan} with that kube-scheduler on random clusters. {@code
+ * -Dholdfast.scheduled-clusters=200} tries more.
+ */
 @ControlPlane(scheduler = Scheduler.MANUAL, shared = true)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RefusalAndPreemptionKT {

@@ -27,6 +27,8 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 /**
  * The steps of the how-to for kubeadm, under real kubelets and kube-proxy. kube-scheduler runs as
  * kubeadm runs it: in the network of a node, with the how-to's arguments and the printed file.
+ *
+ * <p>The test needs root.
  */
 @Tag("full")
 @ControlPlane(nodes = Nodes.REAL, nodeMonitorGracePeriodSeconds = 50)

@@ -41,6 +41,10 @@ import org.junit.jupiter.api.io.TempDir;
  * The life of an installation under real kubelets, in order: from the last release to the packaged
  * image and chart, to its removal. An etcd with one member in each zone takes writes all the time.
  * Kubernetes has its default times for the loss of a node.
+ *
+ * <p>The etcd must lose no acknowledged write, and pause no longer than an election: during the
+ * upgrade, a new database, two drains at once, a rolling update, two power cuts and the removal.
+ * The test needs root.
  */
 @Tag("full")
 @ControlPlane(

@@ -33,6 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * A rolling update from the version that {@code testing/harness/binaries/old-holdfast} builds. The
  * old one works alone, then beside a new one, then the new one works alone.
+ *
+ * <p>Each instance must keep what the other has promised. The old version comes from the clone's
+ * history, so a shallow clone skips this test.
  */
 @Tag("full")
 @ControlPlane(scheduler = Scheduler.MANUAL, nodeMonitorGracePeriodSeconds = 120)

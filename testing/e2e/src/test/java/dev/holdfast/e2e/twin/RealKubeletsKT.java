@@ -20,6 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Preemption and rolling updates with the packaged image and chart, under real kubelets. These
  * enforce the memory limits for a small cluster.
+ *
+ * <p>A member preempts the other scheduler's pod, and rolling updates stay with their volume. The
+ * test needs root.
  */
 @Tag("full")
 @ControlPlane(nodes = Nodes.REAL, nodeMonitorGracePeriodSeconds = 50)

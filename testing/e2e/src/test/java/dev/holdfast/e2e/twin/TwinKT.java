@@ -26,7 +26,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A pod that would start without Holdfast starts with it. */
+/**
+ * A pod that would start without Holdfast starts with it.
+ *
+ * <p>No node fails a pod, no further pod without a controller is lost, and at most one more pod is
+ * preempted on a node. {@code -Dholdfast.drains=N} and {@code -Dholdfast.mixes=N} set the numbers
+ * of drains and of random mixes, and {@code -Dholdfast.seed=N} chooses others.
+ */
 @ControlPlane(nodes = Nodes.STRICT, nodeMonitorGracePeriodSeconds = 50)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class TwinKT {

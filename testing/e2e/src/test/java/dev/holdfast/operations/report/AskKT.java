@@ -18,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * {@code --ask} from the pods' preset to a real server, through the API server's forwarded ports.
+ *
+ * <p>It must find a ZooKeeper server and a Galera node that hang while their pods are Ready.
  */
 @Tag("full")
 @ControlPlane(scheduler = Scheduler.MANUAL, nodeMonitorGracePeriodSeconds = 3600)
