@@ -24,14 +24,12 @@ import dev.holdfast.reason.Severity;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.core.type.TypeReference;
 
 /**
@@ -82,33 +80,28 @@ final class BuiltInPresetsTest {
                         });
     }
 
-    /** The policy on a page is what {@code init} prints for the example. */
+    /** The manual links to these files as what {@code init} prints. */
     @ParameterizedTest
-    @CsvSource({
-        "cassandra, cassandra",
-        "postgresql, postgres",
-        "kafka, kafka",
-        "elasticsearch, elasticsearch",
-        "mongodb, mongodb",
-        "minio, minio",
-        "etcd, etcd"
-    })
-    void thePagesShowThePoliciesOfThePresets(String page, String preset) throws IOException {
+    @ValueSource(
+            strings = {
+                "cassandra",
+                "postgres",
+                "kafka",
+                "elasticsearch",
+                "mongodb",
+                "minio",
+                "etcd"
+            })
+    void examplePoliciesAreThoseOfThePresets(String preset) throws IOException {
         Example example = example(preset);
         PresetResources resources =
                 example.resource() == null
                         ? PresetResources.NONE
                         : having(example, example.resource());
-        String policy = printedPolicies(cluster(example), resources);
-        String file = "docs/how-to/databases.md";
-        String text = Files.readString(Committed.path(file));
-        assertThat(text).containsIgnoringCase("## " + page + "\n");
 
         Committed.mustBe(
-                file,
-                text.replaceFirst(
-                        "(?si)(## " + page + "\n.*?)```yaml\n.*?```",
-                        "$1" + Matcher.quoteReplacement("```yaml\n" + policy + "```")));
+                "manifests/examples/policies/" + preset + ".yaml",
+                printedPolicies(cluster(example), resources));
     }
 
     @Test

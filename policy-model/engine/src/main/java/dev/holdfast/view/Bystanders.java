@@ -21,7 +21,15 @@ import java.util.stream.Stream;
  * <p>For example, a chart may give its metrics exporter the same labels as its three etcd pods.
  * Counted as a fourth member, the exporter would make the quorum look safer than it is. A bystander
  * has no data, does not look like an arbiter, and has another kind of owner or another image than
- * the members.
+ * the members. These pods without a PVC or hostPath are bystanders:
+ *
+ * <ul>
+ *   <li>Beside the pods of a StatefulSet or an operator: a pod of a Deployment or without an owner,
+ *       unless it has an emptyDir and the members' image and command; and a pod of a DaemonSet with
+ *       another image.
+ *   <li>Beside pods with volumes, the same kind of owner and another image: a pod that has no
+ *       emptyDir and belongs to no operator.
+ * </ul>
  */
 public final class Bystanders {
     private static final String NO_OWNER = "pod";
