@@ -240,7 +240,7 @@ class StabilityIT {
 
     @Test
     void theReferenceListsEveryOldName() throws IOException {
-        String page = Files.readString(Path.of("../../docs/reference/stability.md"));
+        String page = Files.readString(Path.of("../../docs/how-to/upgrade-and-remove.md"));
 
         for (OldName name : OldName.values()) {
             assertThat(page).contains(name.old());

@@ -2,7 +2,7 @@ package dev.holdfast.policy.document;
 
 /**
  * A deprecated field or value of a policy. Stored policies may have it, so it keeps its meaning and
- * its place in the schema for good. {@code docs/reference/stability.md} lists each.
+ * its place in the schema for good. {@code docs/how-to/upgrade-and-remove.md} lists each.
  */
 public enum OldName {
     /** A field of a role. {@link PolicyDecoder} reads it as {@code dataLocality}. */

@@ -130,7 +130,7 @@ final class RunningClusterKT {
     void theLinesOfThePullRequestPageWorkUnderItsRole() throws IOException {
         etcd();
         String page =
-                Files.readString(Terminal.ROOT.resolve("docs/how-to/check-a-pull-request.md"));
+                Files.readString(Terminal.ROOT.resolve("docs/how-to/dry-run.md"));
         cluster.apply(blocks(page, "yaml").getFirst());
         cluster.kubectl(
                         "create",

@@ -29,9 +29,8 @@ final class ReadmeIT {
                 blocks(
                                 "console",
                                 "README.md",
-                                "docs/reference/extender.md",
-                                "docs/reference/admission.md",
-                                "docs/reference/placement-review.md")
+                                "docs/explanation/life-of-a-pod.md",
+                                "docs/how-to/dry-run.md")
                         .filter(block -> block.contains(PROMPT + "curl"))
                         .flatMap(String::lines)
                         .toList();
