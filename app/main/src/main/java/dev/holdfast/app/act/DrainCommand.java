@@ -94,7 +94,8 @@ public final class DrainCommand implements Callable<Integer> {
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
-            description = "the longest wait of each step (default: 30m; but 1m for a node that is blocked from the start, or for a member that needs your help, except holdfast move under --replace)")
+            description =
+                    "the longest wait of each step (default: 30m; but 1m for a node that is blocked from the start, or for a member that needs your help, except holdfast move under --replace)")
     private Optional<Duration> timeout = Optional.empty();
 
     @Option(
@@ -139,7 +140,8 @@ public final class DrainCommand implements Callable<Integer> {
 
     @Option(
             names = "--start-over",
-            description = "drain all chosen nodes, even those that an interrupted drain has finished")
+            description =
+                    "drain all chosen nodes, even those that an interrupted drain has finished")
     private boolean startOver;
 
     @Option(
@@ -150,7 +152,8 @@ public final class DrainCommand implements Callable<Integer> {
 
     @Option(
             names = "--allow-worse-placement",
-            description = "warn instead of stopping if a wave leaves a database worse spread over zones or racks, or further from a goal")
+            description =
+                    "warn instead of stopping if a wave leaves a database worse spread over zones or racks, or further from a goal")
     private boolean allowWorse;
 
     @Option(

@@ -29,7 +29,8 @@ abstract class JudgedCommand implements Callable<Integer> {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "do not ask for confirmation, even before data is deleted. This overrides no refusal")
+            description =
+                    "do not ask for confirmation, even before data is deleted. This overrides no refusal")
     boolean yes;
 
     /** The argument that names the member. */

@@ -13,7 +13,8 @@ import picocli.CommandLine.TypeConversionException;
 
 /** The options that all three commands about a member have. */
 final class MemberOptions {
-    static final String POD = "the database pod; without NAMESPACE/, the namespace is that of -n or of the context";
+    static final String POD =
+            "the database pod; without NAMESPACE/, the namespace is that of -n or of the context";
 
     @Option(names = "--dry-run", description = "only print what would be done")
     boolean dryRun;

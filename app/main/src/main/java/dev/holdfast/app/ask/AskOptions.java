@@ -33,15 +33,14 @@ final class AskOptions {
                     "first query the databases for which members are in sync, through port-forwarding; not with a dump, --server or --now")
     private boolean wanted;
 
-    @Option(
-            names = "--allow-host-network",
-            description = "also query pods on the host network")
+    @Option(names = "--allow-host-network", description = "also query pods on the host network")
     private boolean hostNetwork;
 
     @Option(
             names = "--cluster-domain",
             paramLabel = "NAME",
-            description = "the cluster's DNS domain, which databases use in the names of members (default: cluster.local)")
+            description =
+                    "the cluster's DNS domain, which databases use in the names of members (default: cluster.local)")
     private Optional<String> domain = Optional.empty();
 
     @Option(

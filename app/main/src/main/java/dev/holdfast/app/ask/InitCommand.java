@@ -39,7 +39,8 @@ public final class InitCommand implements Callable<Integer> {
 
     @Option(
             names = "--enforce",
-            description = "set enforcement: Enforce, except in policies for which Holdfast had to guess")
+            description =
+                    "set enforcement: Enforce, except in policies for which Holdfast had to guess")
     private boolean enforce;
 
     @Parameters(

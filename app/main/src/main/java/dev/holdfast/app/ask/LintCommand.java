@@ -43,8 +43,7 @@ public final class LintCommand implements Callable<Integer> {
     @Option(
             names = "--state",
             paramLabel = "FILE|DIR",
-            description =
-                    "a dump of the cluster to check them against; may be repeated")
+            description = "a dump of the cluster to check them against; may be repeated")
     private List<Path> state = new ArrayList<>();
 
     @Parameters(

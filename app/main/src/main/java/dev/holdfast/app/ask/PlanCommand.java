@@ -83,7 +83,11 @@ public final class PlanCommand implements Callable<Integer> {
                     "simulate applying these manifests: workloads, policies, or resources of CloudNativePG, Strimzi, ECK, Zalando's postgres-operator or the Prometheus operator. A policy replaces the stored policy of the same name; - is standard input; may be repeated")
     private List<Path> manifests = new ArrayList<>();
 
-    @Option(names = "--replicas", paramLabel = "N", description = "simulate scaling to N replicas. For 0, yes means that stopping keeps the data")
+    @Option(
+            names = "--replicas",
+            paramLabel = "N",
+            description =
+                    "simulate scaling to N replicas. For 0, yes means that stopping keeps the data")
     private Optional<Integer> replicas = Optional.empty();
 
     @Option(

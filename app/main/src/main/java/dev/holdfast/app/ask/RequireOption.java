@@ -14,7 +14,8 @@ final class RequireOption {
     @Option(
             names = "--require",
             paramLabel = "EVIDENCE",
-            description = "the weakest evidence that may give a yes: assumed, declared or reported. A yes with weaker evidence becomes unknown")
+            description =
+                    "the weakest evidence that may give a yes: assumed, declared or reported. A yes with weaker evidence becomes unknown")
     private Evidence evidence = Evidence.NONE;
 
     Evidence evidence() {

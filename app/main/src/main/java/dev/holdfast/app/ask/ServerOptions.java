@@ -54,7 +54,8 @@ final class ServerOptions {
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description = "a file with a Kubernetes token for --server (default: the kubeconfig's token)")
+            description =
+                    "a file with a Kubernetes token for --server (default: the kubeconfig's token)")
     private Optional<Path> tokenFile = Optional.empty();
 
     @Option(

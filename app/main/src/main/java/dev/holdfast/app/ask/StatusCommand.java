@@ -35,7 +35,8 @@ public final class StatusCommand implements Callable<Integer> {
     @Option(
             names = {"-n", "--namespace"},
             paramLabel = "NAME",
-            description = "Holdfast's namespace (default: the one in its webhook configuration, else holdfast)")
+            description =
+                    "Holdfast's namespace (default: the one in its webhook configuration, else holdfast)")
     private Optional<String> namespace = Optional.empty();
 
     @Option(

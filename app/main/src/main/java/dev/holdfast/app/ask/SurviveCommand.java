@@ -65,7 +65,9 @@ public final class SurviveCommand implements Callable<Integer> {
             description = "also list all changes that let the database tolerate a failure")
     private boolean advice;
 
-    @Option(names = "--exposure", description = "also print how much of the data is unavailable or at risk right now")
+    @Option(
+            names = "--exposure",
+            description = "also print how much of the data is unavailable or at risk right now")
     private boolean exposure;
 
     @Option(

@@ -90,7 +90,8 @@ public final class CertsCommand implements Runnable {
 
     @Command(
             name = "rotate",
-            description = "Switches to the next root certificate now, instead of at the yearly rotation.",
+            description =
+                    "Switches to the next root certificate now, instead of at the yearly rotation.",
             mixinStandardHelpOptions = true)
     int rotate() throws CommandFailed {
         requireRotatingAuthority();
@@ -107,7 +108,8 @@ public final class CertsCommand implements Runnable {
 
     @Command(
             name = "repair",
-            description = "Creates a new certificate authority, for example after its Secret was stolen.",
+            description =
+                    "Creates a new certificate authority, for example after its Secret was stolen.",
             mixinStandardHelpOptions = true)
     int repair(
             @Option(

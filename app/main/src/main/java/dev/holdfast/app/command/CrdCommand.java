@@ -26,7 +26,9 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true)
 public final class CrdCommand implements Callable<Integer> {
-    @Option(names = "--reports", description = "print the CustomResourceDefinition of DataReport instead")
+    @Option(
+            names = "--reports",
+            description = "print the CustomResourceDefinition of DataReport instead")
     private boolean reports;
 
     @Spec private CommandSpec spec;

@@ -33,7 +33,9 @@ public final class ExplainCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec;
 
-    @Parameters(paramLabel = "CODE", description = "a code or a condition from a result, a log or an event")
+    @Parameters(
+            paramLabel = "CODE",
+            description = "a code or a condition from a result, a log or an event")
     private String code = "";
 
     @Override

@@ -74,17 +74,20 @@ public final class SchedulerConfigCommand implements Callable<Integer> {
 
     @Option(
             names = "--existing",
-            description =
-                    "print only the part to add to an existing kube-scheduler configuration")
+            description = "print only the part to add to an existing kube-scheduler configuration")
     private boolean existing;
 
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "the configuration file of holdfast serve. Its deadline sets kube-scheduler's timeout")
+            description =
+                    "the configuration file of holdfast serve. Its deadline sets kube-scheduler's timeout")
     private Optional<Path> config = Optional.empty();
 
-    @Option(names = "--url", defaultValue = PLAIN_URL, description = "the URL of Holdfast's extender (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--url",
+            defaultValue = PLAIN_URL,
+            description = "the URL of Holdfast's extender (default: ${DEFAULT-VALUE})")
     private String url = "";
 
     @Option(
@@ -96,7 +99,8 @@ public final class SchedulerConfigCommand implements Callable<Integer> {
     @Option(
             names = {"-n", "--namespace"},
             defaultValue = "holdfast",
-            description = "the namespace of Holdfast and of the scheduler's Lease (default: ${DEFAULT-VALUE})")
+            description =
+                    "the namespace of Holdfast and of the scheduler's Lease (default: ${DEFAULT-VALUE})")
     private String namespace = "";
 
     @Option(
@@ -104,7 +108,9 @@ public final class SchedulerConfigCommand implements Callable<Integer> {
             description = "the path of kube-scheduler's kubeconfig (default: its service account)")
     private Optional<String> kubeconfig = Optional.empty();
 
-    @Option(names = "--ca-file", description = "the CA file for an https --url, as a path that kube-scheduler can read")
+    @Option(
+            names = "--ca-file",
+            description = "the CA file for an https --url, as a path that kube-scheduler can read")
     private Optional<String> caFile = Optional.empty();
 
     @Option(names = "--cert-file", description = "client certificate of kube-scheduler")

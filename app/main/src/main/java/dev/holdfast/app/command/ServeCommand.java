@@ -54,10 +54,7 @@ public final class ServeCommand implements Callable<Integer> {
                     "a profile for a storage system that Holdfast does not know. Overrides source.profiles; may be repeated")
     private List<Path> profiles = new ArrayList<>();
 
-    @Option(
-            names = "--kubeconfig",
-            paramLabel = "FILE",
-            description = "the kubeconfig to use")
+    @Option(names = "--kubeconfig", paramLabel = "FILE", description = "the kubeconfig to use")
     private Optional<Path> kubeconfig = Optional.empty();
 
     @Option(
@@ -69,7 +66,8 @@ public final class ServeCommand implements Callable<Integer> {
     @Option(
             names = "--probes-port",
             paramLabel = "PORT",
-            description = "port of the probes. It also serves metrics if it listens on loopback (default 9440)")
+            description =
+                    "port of the probes. It also serves metrics if it listens on loopback (default 9440)")
     private Optional<Integer> probesPort = Optional.empty();
 
     @Option(

@@ -72,14 +72,13 @@ public final class ReportCommand implements Callable<Integer> {
             description = "a preset for a database that Holdfast does not know; may be repeated")
     private List<Path> presets = new ArrayList<>();
 
-    @Option(
-            names = "--allow-host-network",
-            description = "also query pods on the host network")
+    @Option(names = "--allow-host-network", description = "also query pods on the host network")
     private boolean hostNetwork;
 
     @Option(
             names = "--once",
-            description = "query each database once, and delete no report. Exits with 2 if a query fails")
+            description =
+                    "query each database once, and delete no report. Exits with 2 if a query fails")
     private boolean once;
 
     @Option(names = "--dry-run", description = "with --once: print the reports, and write none")
@@ -95,7 +94,8 @@ public final class ReportCommand implements Callable<Integer> {
             names = "--probes-port",
             paramLabel = "PORT",
             defaultValue = "9440",
-            description = "port of the probes. It also serves metrics if it listens on loopback (default 9440)")
+            description =
+                    "port of the probes. It also serves metrics if it listens on loopback (default 9440)")
     private int port;
 
     @Option(

@@ -129,8 +129,7 @@ final class RunningClusterKT {
     @Test
     void theLinesOfThePullRequestPageWorkUnderItsRole() throws IOException {
         etcd();
-        String page =
-                Files.readString(Terminal.ROOT.resolve("docs/how-to/dry-run.md"));
+        String page = Files.readString(Terminal.ROOT.resolve("docs/how-to/dry-run.md"));
         cluster.apply(blocks(page, "yaml").getFirst());
         cluster.kubectl(
                         "create",

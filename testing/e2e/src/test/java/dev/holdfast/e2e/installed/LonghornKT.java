@@ -425,8 +425,7 @@ final class LonghornKT {
         SimulatedLonghorn longhorn = cluster.addLonghorn("longhorn", 3);
         String namespace = start(SINGLE, 1);
         awaitCopies(longhorn, namespace, 3);
-        Terminal terminal =
-                withRecipe(work, userWith("replacer", documentedRoles()));
+        Terminal terminal = withRecipe(work, userWith("replacer", documentedRoles()));
         List<String> wiped = new ArrayList<>();
 
         try (var drain = replace(terminal, Holdfast.program(), work, nodes.size())) {
