@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -168,6 +169,8 @@ class InstallationKT {
                 () -> cluster.kubectl("get", "policies-of-data", "-A").exitCode() == 0,
                 "the new definition of policies");
 
+        // For the Job that removes the hints.
+        cluster.addNodes("a", 1);
         helm.run("uninstall", "safety", "-n", namespace);
         assertThat(configurations()).isEmpty();
         assertThat(cluster.kubectl("get", "configmaps", "-n", namespace).output())
@@ -213,6 +216,28 @@ class InstallationKT {
                         .getMetadata();
         assertThat(pod.getLabels()).isEmpty();
         assertThat(pod.getAnnotations()).containsOnlyKeys("karpenter.sh/do-not-disrupt");
+    }
+
+    @Test
+    @Tag("full")
+    void aJobThatCannotStartDoesNotKeepHoldfastInstalled() {
+        Helm helm = Helm.on(cluster, folder);
+        String namespace = cluster.namespace();
+        helm.run(
+                "install",
+                "safety",
+                Manifests.CHART,
+                "-n",
+                namespace,
+                "--set=crds.enabled=false,nodeSelector.pool=gone");
+
+        assertThat(helm.refusal("uninstall", "safety", "-n", namespace))
+                .contains("uninstallation completed");
+
+        assertThat(helm.run("list", "-n", namespace)).doesNotContain("safety");
+        assertThat(configurations()).isEmpty();
+        assertThat(cluster.kubectl("get", "clusterroles,deployments", "-n", namespace).output())
+                .doesNotContain("holdfast");
     }
 
     /** A later chart, whose definition of policies differs. */
