@@ -16,7 +16,7 @@ image:
 imagePullSecrets: []
 
 # What happens to enforced policies while all of Holdfast's pods are down.
-#   Fail: their members are not created, and evictions in their namespaces fail.
+#   Fail: their members are not created, and evictions in their namespaces fail. If they use Longhorn, all drains fail.
 #   Ignore: members start without Holdfast, and only PodDisruptionBudgets protect the data.
 # Pods that are already Pending may wait too, even without a policy.
 # See docs/explanation/life-of-a-pod.md#while-holdfast-is-down.
