@@ -171,7 +171,9 @@ class InstallationKT {
 
         // For the Job that removes the hints.
         cluster.addNodes("a", 1);
+        cluster.startScheduler();
         helm.run("uninstall", "safety", "-n", namespace);
+        cluster.stopScheduler();
         assertThat(configurations()).isEmpty();
         assertThat(cluster.kubectl("get", "configmaps", "-n", namespace).output())
                 .doesNotContain("holdfast");
