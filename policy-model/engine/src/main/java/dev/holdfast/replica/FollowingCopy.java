@@ -69,9 +69,9 @@ public record FollowingCopy(
         return DataVolume.allOf(view, pod).stream()
                 .filter(data ->
                         node != null
-                                && data.volume() instanceof VolumeState volume
-                                && volume.needs().follows()
-                                && volume.copies() instanceof Listed listed
+                                && data.volume() != null
+                                && data.volume().needs().follows()
+                                && data.volume().copies() instanceof Listed listed
                                 && !listed.has(name, Copy.State.Current)
                                 && (listed.has(name, Copy.State.Rebuilding)
                                         || of(view, pod, data)

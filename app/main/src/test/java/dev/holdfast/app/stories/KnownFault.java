@@ -21,13 +21,6 @@ enum KnownFault {
     ADVICE_WITH_A_STOPPED_COPY(-7877),
 
     /**
-     * Advice replaces a member whose only copy has failed, and the storage system puts the new copy
-     * into a zone that breaks the goal. The advice must warn that Holdfast does not choose the
-     * place.
-     */
-    ADVICE_FOR_A_NEW_VOLUME(-2865),
-
-    /**
      * Advice counts a copy where it is, while the storage system moves it to a node that breaks the
      * goal. The advice must warn of that copy.
      */

@@ -108,9 +108,6 @@ final class ReplicatedDisks {
                 faults.add(KnownFault.ADVICE_WHILE_A_COPY_MOVES);
             }
         }
-        if (cautions.contains("does not choose the place of its new volumes")) {
-            faults.add(KnownFault.ADVICE_FOR_A_NEW_VOLUME);
-        }
         return faults;
     }
 
