@@ -111,7 +111,7 @@ class PolicyCrdKT {
                         status)
                 .orThrow();
         assertThat(cluster.kubectl("get", "dpp", "-n", namespace).orThrow().output())
-                .containsPattern("SAFE +MEMBERS +READY +MODE +GENERATED +CHECKED +WHY")
+                .containsPattern("SAFE +MEMBERS +READY +STATE +MODE +GENERATED +CHECKED +WHY")
                 .containsPattern("p +yes +3/3 +2/3 +Warn +[0-9]+[a-z0-9]+ +survives");
     }
 

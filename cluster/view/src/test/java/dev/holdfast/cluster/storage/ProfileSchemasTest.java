@@ -3,6 +3,7 @@ package dev.holdfast.cluster.storage;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.kube.ApiResource;
 import dev.holdfast.policy.document.ValuePath;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
@@ -52,6 +53,29 @@ class ProfileSchemasTest {
                             problems);
                 }
             }
+        }
+        for (ApiResource resource :
+                StorageProfiles.builtIn().stream()
+                        .filter(it -> it.name().equals(name))
+                        .flatMap(it -> it.settings().stream())
+                        .distinct()
+                        .toList()) {
+            watched++;
+            assertThat(
+                            schema(
+                                    Map.of(
+                                            "group",
+                                            resource.group(),
+                                            "version",
+                                            resource.version(),
+                                            "plural",
+                                            resource.plural(),
+                                            "kind",
+                                            resource.kind(),
+                                            "namespaced",
+                                            resource.namespaced()),
+                                    crds))
+                    .isNotEmpty();
         }
         assertThat(problems).isEmpty();
         assertThat(watched).as("kinds watched").isEqualTo(crds.size());
