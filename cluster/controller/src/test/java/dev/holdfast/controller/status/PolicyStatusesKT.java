@@ -79,12 +79,15 @@ final class PolicyStatusesKT extends RunningLeader {
             apply(policy(namespace, name, "Warn"));
         }
 
-        awaitLine(namespace, "safe", "safe yes 3/3 3/3 Warn \\S+ survives the loss of any 1 zone");
+        awaitLine(
+                namespace,
+                "safe",
+                "safe yes 3/3 3/3 Serving Warn \\S+ survives the loss of any 1 zone");
         awaitLine(
                 namespace,
                 "close",
-                "close NO 3/3 3/3 Warn \\S+ without zone c, data cannot be read or written");
-        awaitLine(namespace, "blind", "blind unknown 3/3 3/3 Warn \\S+ .*zone.*");
+                "close NO 3/3 3/3 Serving Warn \\S+ without zone c, data cannot be read or written");
+        awaitLine(namespace, "blind", "blind unknown 3/3 3/3 Serving Warn \\S+ .*zone.*");
         assertThat(statuses.count(Result.FAIL)).isPositive();
         cluster.await(
                 () ->
@@ -111,7 +114,7 @@ final class PolicyStatusesKT extends RunningLeader {
         awaitLine(
                 namespace,
                 "safe",
-                "safe NO 3/3 2/3 Warn \\S+ zone a is down; works now, but would not survive the loss of zone . too");
+                "safe NO 3/3 2/3 Serving Warn \\S+ zone a is down; works now, but would not survive the loss of zone . too");
         awaitEvent(namespace, "safe", "DataAtRisk");
         cluster.healZone("a");
         awaitLine(namespace, "safe", "safe yes .*");
