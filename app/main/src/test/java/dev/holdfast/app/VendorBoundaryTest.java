@@ -61,6 +61,12 @@ final class VendorBoundaryTest {
                     new Allowed("RestClient", "as 3371 of LINSTOR"),
                     // The one place where a command is given a vendor's way to retire a node.
                     new Allowed("DrainCommand", "operations.longhorn.ReplicaRemoval"),
+                    // Labels of an operator's pods, which come before a preset can recognize them.
+                    new Allowed(
+                            "KnownInitializer",
+                            "\"rook_cluster\"",
+                            "\"rook-ceph-osd\"",
+                            "\"rook-ceph-osd-prepare\""),
                     // A help text.
                     new Allowed("StateOptions", "query linstor, mayastor or portworx for"),
                     // The names of built-in YAML files.

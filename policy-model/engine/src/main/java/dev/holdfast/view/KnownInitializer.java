@@ -50,15 +50,16 @@ public record KnownInitializer(
      * The Job that first mounts the PVC of a Ceph OSD: {@code makeJob} in Rook's {@code
      * osd/provision_spec.go}.
      */
-    public static final KnownInitializer OSD_PREPARATION =
+    public static final KnownInitializer DISK_PREPARATION =
             new KnownInitializer(
-                    "the Jobs that prepare OSDs",
+                    "the Jobs that prepare disks",
                     "rook_cluster",
                     Map.entry("app", "rook-ceph-osd"),
                     Map.entry("app", "rook-ceph-osd-prepare"));
 
     /** Those that are Jobs, and mount the member's PVC. */
-    public static final List<KnownInitializer> JOBS = List.of(CLOUD_NATIVE_PG_JOB, OSD_PREPARATION);
+    public static final List<KnownInitializer> JOBS =
+            List.of(CLOUD_NATIVE_PG_JOB, DISK_PREPARATION);
 
     public static boolean isCanary(PodState pod) {
         return pod.labels().containsKey(CANARY.ownLabel.getKey())

@@ -139,6 +139,6 @@ final class NewPodsTest {
                 .extracting(
                         preset -> preset.selector().toString(), InstanceOfAssertFactories.STRING)
                 .contains(KnownInitializer.CANARY.selector().keys())
-                .contains(KnownInitializer.OSD_PREPARATION.memberLabel().getValue());
+                .contains(KnownInitializer.DISK_PREPARATION.memberLabel().getValue());
     }
 }
