@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * new one. Its memory is bounded. Safe for concurrent use.
  */
 final class RememberedLists {
-    /** So long, a pod that was created with a {@code nodeName} may stay unseen. */
+    /** How long a list is used. A pod created with a {@code nodeName} stays unseen that long. */
     static final Duration LIFETIME = Duration.ofSeconds(30);
 
     private static final int MAX_PODS = 4000;
