@@ -38,14 +38,7 @@ enum KnownFault {
      * offers an exemption for the other, but an exemption never lets two members go at once. The
      * refusal stays.
      */
-    EXEMPTION_FOR_ONE_OF_TWO(-9674),
-
-    /**
-     * A shard has fewer members than the largest, which gives the policy its factor. Placement
-     * expects the missing member in a good zone, and so allows every node. No move is certain to
-     * gain, so none is made, and the status says so.
-     */
-    SMALLER_SHARD_IS_NOT_MOVED(1498);
+    EXEMPTION_FOR_ONE_OF_TWO(-9674);
 
     final long seed;
 

@@ -9,7 +9,6 @@ import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.guard.Verdict;
 import dev.holdfast.policy.PolicyStatus.Result;
-import dev.holdfast.policy.Replication;
 import dev.holdfast.status.Survival;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
@@ -138,11 +137,6 @@ final class ReturnToSafety {
                 excused || hasRacks || world.storage.isPresent()
                         ? List.<PodState>of()
                         : policy.members()) {
-            if (note.filter(said -> said.reason().equals("MayNotGain")).isPresent()
-                    && isInSmallerShard(policy, pod)) {
-                world.met.add(KnownFault.SMALLER_SHARD_IS_NOT_MOVED);
-                continue;
-            }
             EvictionAnswer eviction = Eviction.of(world.view(), pod, world.now());
             for (NodeState node : world.scheduler.usable(pod)) {
                 world.check(
@@ -163,12 +157,5 @@ final class ReturnToSafety {
                         note);
             }
         }
-    }
-
-    private static boolean isInSmallerShard(PolicyMembers policy, PodState pod) {
-        Replication replication =
-                policy.roles().get(policy.rolesOf(pod).getFirst()).role().replication();
-        return replication.sharing() == Replication.By.Labels
-                && policy.groupMatesOf(pod).size() + 1 < replication.factor();
     }
 }

@@ -97,9 +97,12 @@ final class StoriesTest {
     /**
      * A member is replaced right after a scale-up, and so may be a new one. Then drains by kubectl
      * that leave members down, a primary that restarts while its replica is down, and a refusal
-     * that names a member which could move.
+     * that names a member which could move. Last, a badly placed shard that is smaller than
+     * another.
      */
-    private static final long[] HARMLESS = {-1617, -3063, -635, -1880, -3291, -3651, 1948, -17_904};
+    private static final long[] HARMLESS = {
+        -1617, -3063, -635, -1880, -3291, -3651, 1948, -17_904, 1498
+    };
 
     /**
      * Members return on disks that have missed writes, and catch up: after a scale-down and a

@@ -16,6 +16,7 @@ import dev.holdfast.replica.GroupBounds;
 import dev.holdfast.replica.GroupBuilder;
 import dev.holdfast.replica.RoleContext;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.Topology;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Answers "how well would the database survive with this member on that node?" for one role of a
@@ -95,6 +97,9 @@ final class RoleValue {
                 unplaced.add(new UnplacedMember(votes, data, nodes.cellsOf(waiting)));
             }
         }
+        if (missingVotes > 0 && isSmallerShard(replication)) {
+            missingVotes = 0;
+        }
         int[] anywhere = missingVotes > 0 ? nodes.allCells() : new int[0];
         int units = replication.unitsPerMember();
         for (int i = 0; i < missingVotes / units; i++) {
@@ -102,6 +107,30 @@ final class RoleValue {
         }
         unplaced.removeIf(each -> each.cells.length == 0);
         unplaced.sort(Comparator.comparingInt(each -> each.cells.length));
+    }
+
+    /**
+     * Whether the group lacks members only because a larger shard has set the generated factor. No
+     * StatefulSet will make them, so a node is not good because they could make up for it.
+     */
+    private boolean isSmallerShard(Replication replication) {
+        if (!role.policy().policy().generated()
+                || (replication.sharing() != Replication.By.Labels
+                        && replication.sharing() != Replication.By.Pattern)) {
+            return false;
+        }
+        List<PodState> present = new ArrayList<>(List.of(pod));
+        present.addAll(others.waiting());
+        others.placed().forEach(other -> present.add(other.pod()));
+        return present.stream()
+                        .filter(member -> member.ordinal().isPresent())
+                        .map(member -> member.owner().orElseThrow().name())
+                        .distinct()
+                        .flatMap(
+                                name -> Stream.ofNullable(role.view().owner(pod.namespace(), name)))
+                        .mapToInt(StatefulSetState::replicas)
+                        .sum()
+                <= present.size();
     }
 
     /** How many members were looked at for all answers so far. */
