@@ -589,7 +589,7 @@ final class Life {
                 answer.roles().stream()
                         .flatMap(role -> role.advice().goals().stream())
                         .flatMap(goal -> goal.suggestions().stream())
-                        .filter(one -> !typable(one).isEmpty())
+                        .filter(one -> !one.commands().isEmpty())
                         .toList();
         if (all.isEmpty()) {
             return;
@@ -599,12 +599,14 @@ final class Life {
         boolean waiting = world.pods().stream().anyMatch(PodState::isPending);
         Set<KnownFault> excuses =
                 world.storage.map(disks -> disks.faultsOf(advice)).orElse(Set.of());
-        for (String command : typable(advice)) {
+        for (String command : advice.commands()) {
             log.add("  $ " + command);
             type(command.split(" ", -1), advice);
         }
         world.settle();
-        if (world.setting.disks() == World.Disks.FOLLOWING) {
+        if (world.setting.disks() == World.Disks.FOLLOWING
+                && !advice.commands().stream()
+                        .allMatch(command -> command.startsWith("kubectl patch"))) {
             // Longhorn makes the new copy, and then removes the old one. Nobody has to ask for
             // that.
             world.storage.orElseThrow().model.rebuild();
@@ -650,13 +652,6 @@ final class Life {
                                 advice.text()));
     }
 
-    /** The model of Longhorn cannot change an existing volume's data locality. */
-    private static List<String> typable(Suggestion advice) {
-        return advice.commands().stream()
-                .filter(command -> !command.startsWith("kubectl patch volumes.longhorn.io"))
-                .toList();
-    }
-
     /** The leader raises the factor, and kube-scheduler starts a pod that waits. */
     private static boolean needsNoPerson(AdviceStep step) {
         return step.isDoneByCommand()
@@ -681,6 +676,7 @@ final class Life {
             // The commands that add a disk anew begin with: disk=$(kubectl get nodes.longhorn.io
             // NODE
             case "get" -> world.storage.orElseThrow().model.addDiskAnew(words[3]);
+            case "patch" -> world.storage.orElseThrow().patch(words[3], words[words.length - 1]);
             case "uncordon" -> world.uncordon(requireNonNull(world.view().node(words[2])));
             case "scale" -> {
                 world.check(

@@ -1,6 +1,7 @@
 package dev.holdfast.app.stories;
 
 import static dev.holdfast.app.stories.World.NAMESPACE;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.ViewAssembly;
 import dev.holdfast.cluster.object.ObjectId;
@@ -29,6 +30,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A model of Longhorn in a world. Holdfast learns of it only from its objects, through the real
@@ -221,6 +224,22 @@ final class ReplicatedDisks {
     private boolean isBeside(String volume, String node) {
         return model.usable(volume).contains(node)
                 && (!emptied.contains(node) || emptied.containsAll(model.withLastWrite(volume)));
+    }
+
+    /**
+     * Applies a merge patch, quoted for a shell, and lets the volume get the copies that it asks
+     * for.
+     */
+    void patch(String volume, String quoted) {
+        JsonNode spec = JsonMapper.shared().readTree(quoted.replace("'", "")).required("spec");
+        assertThat(spec.required("dataLocality").asString()).isEqualTo("best-effort");
+        model.followPod(volume);
+        spec.optional("numberOfReplicas")
+                .ifPresent(copies -> model.setReplicas(volume, copies.asInt()));
+        // Two steps for a further copy, and three for one that follows the pod.
+        for (int step = 0; step < 5; step++) {
+            model.rebuild(volume);
+        }
     }
 
     /** Asks Longhorn to move all copies from a node. */

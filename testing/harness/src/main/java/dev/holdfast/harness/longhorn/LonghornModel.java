@@ -414,10 +414,14 @@ public final class LonghornModel {
      * full disk gets none.
      */
     public void createFollowing(String name, int replicas) {
-        Volume volume = new Volume(replicas);
-        volume.follows = true;
+        volumes.put(name, new Volume(replicas));
+        followPod(name);
+    }
+
+    /** Sets {@code dataLocality: best-effort}. */
+    public void followPod(String volume) {
+        volume(volume).follows = true;
         hasSizes = true;
-        volumes.put(name, volume);
     }
 
     /** A new volume that fits no disk. It gets no replica. */
@@ -517,6 +521,11 @@ public final class LonghornModel {
     /** For each attached volume, ends the rebuild that runs, or else begins the next one. */
     public void rebuild() {
         volumes.values().stream().filter(Volume::isServed).forEach(this::rebuild);
+    }
+
+    /** The same for one volume. */
+    public void rebuild(String name) {
+        Optional.of(volume(name)).filter(Volume::isServed).ifPresent(this::rebuild);
     }
 
     private void rebuild(Volume volume) {
