@@ -10,7 +10,6 @@ import dev.holdfast.policy.WellKnown;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.KnownInitializer;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
@@ -21,10 +20,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -49,11 +46,8 @@ final class SpreadConstraints {
      */
     private static final int MIN_DOMAINS = 1_000_000;
 
-    /** Limits the size of a selector that lists StatefulSet ordinals or template hashes. */
-    private static final int MAX_VALUES = 100;
-
     private static final String WHEN_UNSATISFIABLE = "whenUnsatisfiable";
-    private static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
+
     private static final String HARD = "DoNotSchedule";
 
     /**
@@ -110,7 +104,10 @@ final class SpreadConstraints {
         for (int index : policy.rolesOf(pod)) {
             RoleMembers role = policy.roles().get(index);
             if (role.role().replication().sharing() == Replication.By.Pattern) {
-                constraints.addByNames(view, role);
+                // The names lack later members, so no such constraint is hard.
+                PeerSelectors.byNames(view, policy, role, pod)
+                        .ifPresent(peers ->
+                                constraints.add(role.role(), peers, /* enforced= */ false));
             } else {
                 constraints.add(role.role(), policy.enforcesAny(List.of(index)));
             }
@@ -214,44 +211,12 @@ final class SpreadConstraints {
     }
 
     private void add(Role role, boolean enforced) {
-        peerSelector(role)
-                .ifPresent(peers -> role.spread().forEach(spread -> add(spread, peers, enforced)));
+        PeerSelectors.byLabels(policy, role, pod, leftOut)
+                .ifPresent(peers -> add(role, peers, enforced));
     }
 
-    /**
-     * Adds the constraints of a group that only names define. They list the pods that the
-     * StatefulSets have or want now. A later member would be missing, so none is hard.
-     */
-    private void addByNames(ClusterView view, RoleMembers role) {
-        List<String> group = role.groupsOf(pod);
-        if (group.isEmpty() || !pod.labels().containsKey(POD_NAME)) {
-            return;
-        }
-        Stream<PodState> wanted =
-                view.statefulSets(pod.namespace(), policy.policy().spec().selector()).stream()
-                        .flatMap(set ->
-                                IntStream.range(0, Math.min(set.replicas(), MAX_VALUES))
-                                        .mapToObj(set::pod));
-        List<String> names =
-                Stream.concat(
-                                Stream.concat(Stream.of(pod), role.all().values().stream()),
-                                wanted.filter(other ->
-                                        policy.rolesOf(other)
-                                                .contains(policy.roles().indexOf(role))))
-                        .filter(other -> role.groupsOf(other).equals(group))
-                        .map(PodState::name)
-                        .distinct()
-                        .sorted()
-                        .toList();
-        if (names.size() <= MAX_VALUES) {
-            LabelSelector peers =
-                    new LabelSelector(
-                            Map.of(WellKnown.POLICY, policy.policy().label()),
-                            List.of(
-                                    new LabelSelector.Requirement(
-                                            POD_NAME, LabelSelector.Operator.In, names)));
-            role.role().spread().forEach(spread -> add(spread, peers, /* enforced= */ false));
-        }
+    private void add(Role role, LabelSelector peers, boolean enforced) {
+        role.spread().forEach(spread -> add(spread, peers, enforced));
     }
 
     /**
@@ -275,7 +240,7 @@ final class SpreadConstraints {
                         .flatMap(other -> Stream.ofNullable(other.labels().get(key)))
                         .filter(hash -> !hash.equals(pod.labels().get(key)))
                         .distinct()
-                        .limit(MAX_VALUES)
+                        .limit(PeerSelectors.MAX_VALUES)
                         .toList();
         if (!hashes.isEmpty()) {
             oldPods.add(new LabelSelector.Requirement(key, LabelSelector.Operator.NotIn, hashes));
@@ -325,69 +290,6 @@ final class SpreadConstraints {
     private static boolean isDefinedByLabelAlone(Domain domain, int index) {
         return domain.name().equals(Domain.NODE_NAME)
                 || (index == 0 && domain.onMissing() == Domain.OnMissing.Deny);
-    }
-
-    /**
-     * Returns a label selector for the members that hold the same data as the pod, or empty if
-     * labels cannot select them.
-     */
-    private Optional<LabelSelector> peerSelector(Role role) {
-        // Canaries are scheduled together, and only kube-scheduler knows where it has just put one.
-        if (KnownInitializer.isCanary(pod)) {
-            String key = KnownInitializer.CANARY.databaseKey();
-            return Optional.of(
-                    new LabelSelector(Map.of(key, pod.labels().getOrDefault(key, "")), List.of()));
-        }
-        Map<String, String> labels = new TreeMap<>();
-        List<LabelSelector.Requirement> expressions = new ArrayList<>(leftOut);
-        role.selector()
-                .ifPresent(selector -> {
-                    labels.putAll(selector.matchLabels());
-                    expressions.addAll(selector.matchExpressions());
-                });
-        labels.put(WellKnown.POLICY, policy.policy().label());
-        Replication replication = role.replication();
-        if (replication.sharing() == Replication.By.Pattern
-                || replication.sharing() == Replication.By.Annotation) {
-            return Optional.empty();
-        }
-        if (replication.sharing() == Replication.By.Labels) {
-            for (String key : replication.labels()) {
-                @Nullable String value = pod.labels().get(key);
-                if (value == null) {
-                    return Optional.empty();
-                }
-                labels.put(key, value);
-            }
-        }
-        if (role.members().isPresent()) {
-            List<String> ordinals = ordinals(role.members().get());
-            if (ordinals.isEmpty() || !pod.labels().containsKey(WellKnown.POD_INDEX)) {
-                return Optional.empty();
-            }
-            expressions.add(
-                    new LabelSelector.Requirement(
-                            WellKnown.POD_INDEX, LabelSelector.Operator.In, ordinals));
-        }
-        return Optional.of(new LabelSelector(labels, expressions));
-    }
-
-    /**
-     * Expands ranges such as {@code 0-2,5}. Returns an empty list if there are too many ordinals.
-     */
-    private static List<String> ordinals(Role.Members members) {
-        List<String> ordinals = new ArrayList<>();
-        for (String part : members.ordinals().split(",", -1)) {
-            String[] ends = part.split("-", -1);
-            int last = Integer.parseInt(ends[ends.length - 1]);
-            for (int ordinal = Integer.parseInt(ends[0]); ordinal <= last; ordinal++) {
-                if (ordinals.size() == MAX_VALUES) {
-                    return List.of();
-                }
-                ordinals.add(String.valueOf(ordinal));
-            }
-        }
-        return ordinals;
     }
 
     private static ObjectNode selector(
