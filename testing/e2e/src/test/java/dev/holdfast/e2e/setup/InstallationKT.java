@@ -21,9 +21,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -221,7 +221,6 @@ class InstallationKT {
     }
 
     @Test
-    @Tag("full")
     void aJobThatCannotStartDoesNotKeepHoldfastInstalled() {
         Helm helm = Helm.on(cluster, folder);
         String namespace = cluster.namespace();
@@ -233,11 +232,26 @@ class InstallationKT {
                 namespace,
                 "--set=crds.enabled=false,nodeSelector.pool=gone");
 
-        assertThat(helm.refusal("uninstall", "safety", "-n", namespace))
-                .contains("uninstallation completed");
+        CompletableFuture<String> ended =
+                CompletableFuture.supplyAsync(
+                        () -> helm.refusal("uninstall", "safety", "-n", namespace));
+        cluster.await(
+                () ->
+                        cluster.kubectl("get", "job/holdfast-uninstall", "-n", namespace).exitCode()
+                                == 0,
+                "the Job");
+        assertThat(configurations()).as("webhooks while the Job waits").isEmpty();
+        cluster.kubectl(
+                        "patch",
+                        "job/holdfast-uninstall",
+                        "-n",
+                        namespace,
+                        "--type=json",
+                        "--patch=[{\"op\":\"replace\",\"path\":\"/spec/activeDeadlineSeconds\",\"value\":1}]")
+                .orThrow();
 
+        assertThat(ended.join()).contains("uninstallation completed");
         assertThat(helm.run("list", "-n", namespace)).doesNotContain("safety");
-        assertThat(configurations()).isEmpty();
         assertThat(cluster.kubectl("get", "clusterroles,deployments", "-n", namespace).output())
                 .doesNotContain("holdfast");
     }
