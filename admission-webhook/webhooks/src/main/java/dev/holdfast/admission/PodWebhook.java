@@ -105,7 +105,7 @@ public final class PodWebhook {
         ClusterView view = known.policiesOf(pod).isEmpty() ? withPending(known, pod) : known;
         List<PolicyMembers> policies = PolicyMembers.counts(pod) ? view.policiesOf(pod) : List.of();
         List<PolicyMembers> initialized =
-                view.policies(pod.namespace()).stream()
+                view.candidatePolicies(pod).stream()
                         .filter(policy -> policy.isInitializedBy(pod))
                         .toList();
         if (policies.isEmpty() && initialized.isEmpty()) {

@@ -53,7 +53,7 @@ public final class WantedNodes {
      *     the best
      */
     public Optional<Zone> of(PodState pod, Optional<Zone> previousZone) {
-        for (PolicyMembers policy : view.policies(pod.namespace())) {
+        for (PolicyMembers policy : view.candidatePolicies(pod)) {
             InitializedMember placed = InitializedMember.placing(view, policy, pod);
             boolean hasZones = policy.policy().spec().domains().size() > 1;
             if (policy.enforcesAny(placed.roles()) && hasZones) {

@@ -59,7 +59,7 @@ public final class UnknownRemedies {
                     "if the pod holds data, give it a role in policy "
                             + selecting.getFirst().policy().key());
         }
-        return view.policies(pod.namespace()).isEmpty()
+        return !view.hasPolicies(pod.namespace())
                 ? WRITE_POLICY
                 : new Remedy.InWords(
                         "if the pod holds data, write a policy for it, or make the selector of one match its labels");

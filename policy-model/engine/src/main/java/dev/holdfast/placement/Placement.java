@@ -101,7 +101,7 @@ public final class Placement {
 
     /** Returns the {@link NodeScorer#dataNodes} of a member, without the work of a decision. */
     public static int[] dataNodes(ClusterView view, PodState pod) {
-        for (PolicyMembers policy : view.policies(pod.namespace())) {
+        for (PolicyMembers policy : view.candidatePolicies(pod)) {
             InitializedMember placed = InitializedMember.placing(view, policy, pod);
             if (!placed.roles().isEmpty()) {
                 BitSet lost = new BitSet();
@@ -156,7 +156,7 @@ public final class Placement {
         PodState pod = key.pod;
         List<PolicyPlacement> policies = new ArrayList<>();
         List<PolicyMembers> covering = new ArrayList<>();
-        for (PolicyMembers policy : view.policies(pod.namespace())) {
+        for (PolicyMembers policy : view.candidatePolicies(pod)) {
             InitializedMember placed = InitializedMember.placing(view, policy, pod);
             if (!placed.roles().isEmpty()) {
                 List<NodeState> expected = ExpectedNodes.of(view, policy, placed, key.second);

@@ -120,12 +120,14 @@ public final class PolicyReview {
 
     private List<OtherPolicy> others(PolicyMembers policy) {
         List<OtherPolicy> others = new ArrayList<>();
+        // The leader's policies give way, so they overlap nothing.
+        if (policy.policy().generatedState().isPresent()) {
+            return others;
+        }
         for (PolicyMembers other : view.policies(policy.policy().namespace())) {
             LabelSelector its = other.policy().spec().selector();
-            // The leader's policies give way, so they overlap nothing.
             if (!other.policy().name().equals(policy.policy().name())
                     && other.policy().generatedState().isEmpty()
-                    && policy.policy().generatedState().isEmpty()
                     && SelectorOverlap.possible(policy.policy().spec().selector(), its)) {
                 others.add(new OtherPolicy(other.policy().key(), its, shown(policy, other)));
             }

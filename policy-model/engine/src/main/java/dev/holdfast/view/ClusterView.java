@@ -24,6 +24,7 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -702,9 +703,28 @@ public final class ClusterView {
      */
     public List<PolicyMembers> policiesOf(PodState pod) {
         List<PolicyMembers> found = parts.policiesOf(pod);
-        found.sort(Comparator.comparing(members -> members.policy().name()));
         PolicyPrecedence.among(found);
         return found;
+    }
+
+    /**
+     * Returns the policies that select a pod or that it initializes a member of, and perhaps some
+     * others, sorted by name.
+     */
+    public List<PolicyMembers> candidatePolicies(PodState pod) {
+        return KnownInitializer.of(pod).isPresent()
+                ? policies(pod.namespace())
+                : parts.candidatePolicies(pod);
+    }
+
+    /** Whether a namespace has a policy that is in force. */
+    public boolean hasPolicies(String namespace) {
+        return parts.policies.size(namespace) > 0;
+    }
+
+    /** The names of a namespace's policies that may differ in another view, also in a member. */
+    public Set<String> policiesChangedIn(ClusterView other, String namespace) {
+        return parts.policies.namesChangedIn(other.parts.policies, namespace);
     }
 
     /**
@@ -742,17 +762,31 @@ public final class ClusterView {
         return memo == other.memo;
     }
 
-    /** All nodes, sorted by name. */
+    /** Every node, sorted by name. */
     public List<NodeState> nodes() {
-        List<NodeState> found = new ArrayList<>();
-        for (int id = 0; id < nodeBound(); id++) {
-            @Nullable NodeState node = node(id);
-            if (node != null) {
-                found.add(node);
-            }
-        }
-        found.sort(Comparator.comparing(NodeState::name));
+        List<NodeState> found = new ArrayList<>(nodeCount());
+        nodeIdsByName().forEach(id -> found.add(Objects.requireNonNull(node(id))));
         return found;
+    }
+
+    private record ByName(List<Integer> ids) {}
+
+    /** The ids of the {@link #nodes}, in their order. */
+    public List<Integer> nodeIdsByName() {
+        @Nullable ByName known = aboutNodes(ByName.class, ByName.class);
+        if (known == null) {
+            known =
+                    new ByName(
+                            IntStream.range(0, nodeBound())
+                                    .filter(id -> node(id) != null)
+                                    .boxed()
+                                    .sorted(
+                                            Comparator.comparing(
+                                                    id -> Objects.requireNonNull(node(id)).name()))
+                                    .toList());
+            keepAboutNodes(ByName.class, known);
+        }
+        return known.ids;
     }
 
     /** Returns what a storage system says about the free space on a node, or null. */

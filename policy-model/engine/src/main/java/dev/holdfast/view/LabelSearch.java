@@ -1,7 +1,6 @@
 package dev.holdfast.view;
 
 import dev.holdfast.collection.Grouped;
-import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.LabelSelector;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -13,53 +12,27 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An index from labels to the names of one namespace's pods, StatefulSets and policies. With
- * hundreds of policies in a namespace, it saves trying each selector on each pod.
+ * An index from labels to the names of one namespace's pods and StatefulSets. With hundreds of
+ * policies in a namespace, it saves trying each selector on each pod.
  *
  * <p>Entries are never removed, so it returns candidates, which the caller checks against the real
  * object.
- *
- * @param policies each policy under one label that its selector requires, or under {@link #ANY} if
- *     it requires none
  */
-record LabelSearch(Names pods, Names statefulSets, Names policies) {
-    private static final Map.Entry<String, String> ANY = Map.entry("", "");
-
-    static LabelSearch of(
-            List<PodState> pods,
-            List<StatefulSetState> statefulSets,
-            List<PolicyMembers> policies) {
+record LabelSearch(Names pods, Names statefulSets) {
+    static LabelSearch of(List<PodState> pods, List<StatefulSetState> statefulSets) {
         Names.Builder ofPods = new Names.Builder();
         pods.forEach(pod -> ofPods.add(pod.labels(), pod.name()));
         Names.Builder ofSets = new Names.Builder();
         statefulSets.forEach(set -> ofSets.add(set.templateLabels(), set.name()));
-        LabelSearch search =
-                new LabelSearch(ofPods.build(), ofSets.build(), new Names.Builder().build());
-        for (PolicyMembers policy : policies) {
-            search = search.with(policy.policy());
-        }
-        return search;
+        return new LabelSearch(ofPods.build(), ofSets.build());
     }
 
     LabelSearch with(PodState pod) {
-        return new LabelSearch(pods.with(pod.labels(), pod.name()), statefulSets, policies);
+        return new LabelSearch(pods.with(pod.labels(), pod.name()), statefulSets);
     }
 
     LabelSearch with(StatefulSetState set) {
-        return new LabelSearch(pods, statefulSets.with(set.templateLabels(), set.name()), policies);
-    }
-
-    LabelSearch with(DataPlacementPolicy policy) {
-        Map.Entry<String, String> label = pods.rarest(policy.spec().selector()).orElse(ANY);
-        return new LabelSearch(
-                pods, statefulSets, policies.with(Map.ofEntries(label), policy.name()));
-    }
-
-    /** The names of all policies that may select a pod with these labels. */
-    Set<String> policiesFor(Map<String, String> labels) {
-        Set<String> names = policies.of(ANY);
-        labels.entrySet().forEach(label -> names.addAll(policies.of(label)));
-        return names;
+        return new LabelSearch(pods, statefulSets.with(set.templateLabels(), set.name()));
     }
 
     /**

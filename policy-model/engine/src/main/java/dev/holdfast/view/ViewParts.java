@@ -7,6 +7,7 @@ import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.view.storage.DiskSpace;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -52,6 +53,9 @@ final class ViewParts {
     Grouped<StatefulSetState> owners = Grouped.empty();
     Grouped<PolicyMembers> policies = Grouped.empty();
     Grouped<PendingPolicy> pending = Grouped.empty();
+
+    /** Of {@link #policies} and {@link #overridden}. */
+    private PolicyIndex policyIndex = PolicyIndex.EMPTY;
 
     /**
      * The generated policies whose pods a person's policy selects, too. They are not in force, and
@@ -114,6 +118,7 @@ final class ViewParts {
         copiesFollow = before.copiesFollow;
         owners = before.owners;
         policies = before.policies;
+        policyIndex = before.policyIndex;
         pending = before.pending;
         overridden = before.overridden;
         reports = before.reports;
@@ -156,10 +161,7 @@ final class ViewParts {
             searches =
                     searches.with(
                             namespace,
-                            LabelSearch.of(
-                                    pods.valuesOf(namespace),
-                                    owners.valuesOf(namespace),
-                                    policies.valuesOf(namespace)));
+                            LabelSearch.of(pods.valuesOf(namespace), owners.valuesOf(namespace)));
         }
     }
 
@@ -197,9 +199,18 @@ final class ViewParts {
     }
 
     List<PolicyMembers> policiesOf(PodState pod) {
-        List<PolicyMembers> found =
-                candidates(policies, pod.namespace(), search -> search.policiesFor(pod.labels()));
+        List<PolicyMembers> found = candidatePolicies(pod);
         found.removeIf(members -> !members.selects(pod));
+        return found;
+    }
+
+    List<PolicyMembers> candidatePolicies(PodState pod) {
+        List<PolicyMembers> found = new ArrayList<>();
+        if (policies.size(pod.namespace()) > 0) {
+            for (String name : policyIndex.candidates(pod)) {
+                Optional.ofNullable(policies.get(pod.namespace(), name)).ifPresent(found::add);
+            }
+        }
         return found;
     }
 
@@ -295,6 +306,7 @@ final class ViewParts {
             case Change.PolicyPending(PendingPolicy policy) ->
                     pending = pending.with(policy.namespace(), policy.name(), policy);
             case Change.PolicyGone(String namespace, String name) -> {
+                unindex(namespace, name);
                 policies = policies.without(namespace, name);
                 pending = pending.without(namespace, name);
                 overridden = overridden.without(namespace, name);
@@ -484,10 +496,18 @@ final class ViewParts {
         for (PodState pod : pods(policy.namespace(), policy.spec().selector())) {
             members = members.with(pod);
         }
-        index(policy.namespace(), search -> search.with(policy));
+        unindex(policy.namespace(), policy.name());
+        policyIndex = policyIndex.with(policy);
         nodes = nodes.declaring(policy.spec().domains());
         policies = policies.with(policy.namespace(), policy.name(), members);
         overridden = overridden.without(policy.namespace(), policy.name());
         return members;
+    }
+
+    private void unindex(String namespace, String name) {
+        Optional.ofNullable(policies.get(namespace, name))
+                .map(PolicyMembers::policy)
+                .or(() -> Optional.ofNullable(overridden.get(namespace, name)))
+                .ifPresent(old -> policyIndex = policyIndex.without(old));
     }
 }

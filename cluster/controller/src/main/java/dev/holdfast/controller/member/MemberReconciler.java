@@ -111,8 +111,7 @@ public final class MemberReconciler extends Reconciler {
     protected Collection<String> keysOf(Changed change) {
         for (String namespace : change.objects()) {
             // With its last policy the pods of a namespace leave the view.
-            if (change.now().policies(namespace).isEmpty()
-                    && !change.before().policies(namespace).isEmpty()) {
+            if (!change.now().hasPolicies(namespace) && change.before().hasPolicies(namespace)) {
                 change.before()
                         .pods(namespace)
                         .forEach(pod -> {

@@ -102,11 +102,10 @@ public final class ServiceLevels implements LeaderTask, MultiCollector {
     @Override
     public void changed(Changed change) {
         for (String namespace : change.namespaces()) {
-            change.before().policies(namespace).stream()
-                    .map(members -> members.policy().key())
-                    .filter(key -> change.now().policy(key).isEmpty())
-                    .forEach(counters::remove);
-            change.now().policies(namespace).forEach(this::keep);
+            for (String name : change.before().policiesChangedIn(change.now(), namespace)) {
+                Optional.ofNullable(change.now().policy(namespace, name))
+                        .ifPresentOrElse(this::keep, () -> counters.remove(namespace + "/" + name));
+            }
         }
     }
 

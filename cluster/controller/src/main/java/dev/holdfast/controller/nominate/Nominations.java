@@ -5,7 +5,6 @@ import dev.holdfast.fit.NodeFit;
 import dev.holdfast.placement.PlacementPlan;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.PolicyMembers;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -189,13 +188,12 @@ public final class Nominations implements LeaderTask {
         Set<String> namespaces = new HashSet<>();
         view.forEachPolicy(members -> namespaces.add(members.policy().namespace()));
         for (String namespace : namespaces) {
-            List<PolicyMembers> policies = view.policies(namespace);
             view.pods(namespace)
                     .forEach(pod -> {
                         @Nullable WatchedPod seen = rooms.pod(pod.uid());
                         boolean member =
                                 pod.isPending()
-                                        && policies.stream()
+                                        && view.candidatePolicies(pod).stream()
                                                 .anyMatch(each -> !each.rolesOf(pod).isEmpty());
                         if (member && seen != null && isOurs(seen)) {
                             waiting.add(new Waiting(pod, seen));

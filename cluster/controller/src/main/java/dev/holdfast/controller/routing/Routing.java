@@ -119,7 +119,7 @@ public final class Routing extends Reconciler {
     }
 
     private static boolean isWatched(ClusterView view, String namespace) {
-        return !view.policies(namespace).isEmpty() || !view.pending(namespace).isEmpty();
+        return view.hasPolicies(namespace) || !view.pending(namespace).isEmpty();
     }
 
     private static boolean isLabelled(PodState pod) {

@@ -5,6 +5,7 @@ import dev.holdfast.controller.LeaderTask;
 import dev.holdfast.kube.ApiErrors;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PolicyMembers;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -154,8 +155,7 @@ public final class WebhookConfigurations implements LeaderTask {
         if (drivers.add(change.now(), namespaces)) {
             last = Optional.empty();
         }
-        namespaces.removeIf(namespace ->
-                readable(change.before(), namespace).equals(readable(change.now(), namespace)));
+        namespaces.removeIf(namespace -> !hasOtherPolicies(change, namespace));
         if (!namespaces.isEmpty()) {
             last = Optional.empty();
             Set<String> outdated = new HashSet<>();
@@ -163,6 +163,23 @@ public final class WebhookConfigurations implements LeaderTask {
                     namespace -> outdated.addAll(withChangedSelector(change, namespace)));
             coverage.remove(outdated);
         }
+    }
+
+    /** Most changes are of members only, and must not compare all policies of their namespace. */
+    private static boolean hasOtherPolicies(Changed change, String namespace) {
+        ClusterView before = change.before();
+        ClusterView now = change.now();
+        boolean onlyMembers =
+                before.pending(namespace).equals(now.pending(namespace))
+                        && before.policiesChangedIn(now, namespace).stream()
+                                .map(name -> namespace + "/" + name)
+                                .allMatch(key ->
+                                        before.policy(key)
+                                                .map(PolicyMembers::policy)
+                                                .equals(
+                                                        now.policy(key)
+                                                                .map(PolicyMembers::policy)));
+        return !onlyMembers && !readable(before, namespace).equals(readable(now, namespace));
     }
 
     /**

@@ -105,7 +105,7 @@ public final class PolicyWait {
 
     /** The policies that place a pod, as a member or as an initializer, by name. */
     public static List<PolicyMembers> policies(ClusterView view, PodState pod) {
-        return view.policies(pod.namespace()).stream()
+        return view.candidatePolicies(pod).stream()
                 .filter(policy -> !policy.rolesOf(pod).isEmpty() || policy.isInitializedBy(pod))
                 .toList();
     }

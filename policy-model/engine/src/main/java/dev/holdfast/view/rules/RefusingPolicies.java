@@ -19,7 +19,7 @@ public final class RefusingPolicies {
      * sorted by name. A canary has none, because it never waits.
      */
     public static List<PolicyMembers> of(ClusterView view, PodState pod) {
-        List<PolicyMembers> found = view.policies(pod.namespace());
+        List<PolicyMembers> found = view.candidatePolicies(pod);
         found.removeIf(members ->
                 !(PendingPolicy.refuses(members.policy().spec(), pod)
                                 || (!KnownInitializer.isCanary(pod)
