@@ -23,10 +23,8 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -100,6 +98,7 @@ public final class AutoscalerHints extends Reconciler {
     private final boolean enabled;
 
     private final InstantSource clock;
+    private final BusyNamespaces busy;
 
     private final Map<String, Pass> passes = new HashMap<>();
     private final Map<String, HintDamping> dampings = new HashMap<>();
@@ -133,6 +132,7 @@ public final class AutoscalerHints extends Reconciler {
         this.drifted = drifted;
         this.enabled = enabled;
         this.clock = clock;
+        this.busy = new BusyNamespaces(nanos);
     }
 
     /**
@@ -183,10 +183,9 @@ public final class AutoscalerHints extends Reconciler {
         if (!enabled) {
             return List.of();
         }
-        Set<String> keys = new LinkedHashSet<>(change.policies());
+        Set<String> keys = busy.dueAfter(change);
         change.namespaces().forEach(namespace -> keys.add(namespace + UNGUARDED));
-        // To begin again with each change would never reach the last members.
-        keys.stream().map(passes::get).filter(Objects::nonNull).forEach(pass -> pass.again = true);
+        keys.forEach(this::repeatPass);
         ClusterView now = change.now();
         for (String namespace : change.namespaces()) {
             // The pods of a namespace leave the view with its last policy.
@@ -200,8 +199,21 @@ public final class AutoscalerHints extends Reconciler {
         return keys;
     }
 
+    @Override
+    protected void beforeRound(ClusterView view) {
+        for (String key : busy.dueNow(view)) {
+            repeatPass(key);
+            enqueue(key);
+        }
+    }
+
+    /** To begin again with each change would never reach the last members. */
+    private void repeatPass(String key) {
+        Optional.ofNullable(passes.get(key)).ifPresent(pass -> pass.again = true);
+    }
+
     private static boolean isWatched(ClusterView view, String namespace) {
-        return !view.policies(namespace).isEmpty()
+        return view.hasPolicies(namespace)
                 || !view.pending(namespace).isEmpty()
                 || view.hasPods(namespace);
     }
@@ -218,6 +230,7 @@ public final class AutoscalerHints extends Reconciler {
 
     @Override
     protected void reset() {
+        busy.clear();
         passes.clear();
         dampings.clear();
         strays.clear();

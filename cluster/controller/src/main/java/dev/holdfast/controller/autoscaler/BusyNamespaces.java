@@ -1,0 +1,86 @@
+package dev.holdfast.controller.autoscaler;
+
+import dev.holdfast.controller.LeaderTask.Changed;
+import dev.holdfast.view.ClusterView;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
+
+/**
+ * A change of a claim, a volume or another database may concern any policy of its namespace. To
+ * judge hundreds of policies after each change would keep the leader busy, so in such a namespace
+ * only those whose own members have changed are due at once, and the others take turns with a
+ * pause. For one thread.
+ */
+final class BusyNamespaces {
+    /** The pause between two turns of a namespace, for each of its policies. */
+    static final Duration PAUSE_PER_POLICY = Duration.ofMillis(100);
+
+    /** A turn of so few policies needs no pause. */
+    static final int FEW_POLICIES = 20;
+
+    private final LongSupplier nanos;
+
+    /** When the pause of a namespace ends. */
+    private final Map<String, Long> pauses = new HashMap<>();
+
+    private final Set<String> changed = new HashSet<>();
+
+    BusyNamespaces(LongSupplier nanos) {
+        this.nanos = nanos;
+    }
+
+    /** Returns the keys of the policies that a change makes due now. */
+    Set<String> dueAfter(Changed change) {
+        Set<String> due = new LinkedHashSet<>();
+        Set<String> unpaused = new HashSet<>();
+        for (String namespace : change.namespaces()) {
+            if (pauses.containsKey(namespace)) {
+                changed.add(namespace);
+                change.before()
+                        .policiesChangedIn(change.now(), namespace)
+                        .forEach(name -> due.add(namespace + "/" + name));
+            } else {
+                unpaused.add(namespace);
+                pause(change.now(), namespace);
+            }
+        }
+        due.addAll(
+                new Changed(change.before(), change.now(), unpaused, Set.of(), change.reports())
+                        .policies());
+        return due;
+    }
+
+    /** Returns the keys of the policies whose namespace has changed during a pause that is over. */
+    List<String> dueNow(ClusterView view) {
+        long now = nanos.getAsLong();
+        pauses.values().removeIf(end -> now - end >= 0);
+        List<String> due = new ArrayList<>();
+        for (String namespace : List.copyOf(changed)) {
+            if (!pauses.containsKey(namespace)) {
+                changed.remove(namespace);
+                pause(view, namespace);
+                view.policies(namespace).forEach(policy -> due.add(policy.policy().key()));
+            }
+        }
+        return due;
+    }
+
+    private void pause(ClusterView view, String namespace) {
+        int policies = view.policies(namespace).size();
+        if (policies > FEW_POLICIES) {
+            pauses.put(namespace, nanos.getAsLong() + policies * PAUSE_PER_POLICY.toNanos());
+        }
+    }
+
+    void clear() {
+        pauses.clear();
+        changed.clear();
+    }
+}

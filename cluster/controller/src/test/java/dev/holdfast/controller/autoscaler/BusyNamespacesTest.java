@@ -1,0 +1,56 @@
+package dev.holdfast.controller.autoscaler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.controller.LeaderTask.Changed;
+import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.ClusterView;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+final class BusyNamespacesTest {
+    private static final int MANY = 2 * BusyNamespaces.FEW_POLICIES;
+
+    private final SmallCluster cluster = new SmallCluster("db").nodes("a1");
+    private long nanos;
+    private final BusyNamespaces busy = new BusyNamespaces(() -> nanos);
+
+    private void addPolicies(int count) {
+        for (int i = 0; i < count; i++) {
+            cluster.policy(
+                    "p" + i,
+                    "{selector: {matchLabels: {app: db%d}}, roles: [{name: db, replication: {factor: 3}}]}"
+                            .formatted(i));
+        }
+    }
+
+    private Set<String> dueAfterNewPod(String app) {
+        ClusterView before = cluster.view();
+        cluster.pod(app + "-0", "a1", Map.of("app", app));
+        return busy.dueAfter(new Changed(before, cluster.view(), Set.of(), Set.of("db"), Set.of()));
+    }
+
+    @Test
+    void fewPoliciesAreAllDueAfterEachChange() {
+        addPolicies(3);
+
+        assertThat(dueAfterNewPod("db0")).hasSize(3);
+        assertThat(dueAfterNewPod("db1")).hasSize(3);
+        assertThat(busy.dueNow(cluster.view())).isEmpty();
+    }
+
+    @Test
+    void ofManyPoliciesOnlyTheChangedOneIsDueUntilThePauseIsOver() {
+        addPolicies(MANY);
+        assertThat(dueAfterNewPod("db0")).hasSize(MANY);
+
+        assertThat(dueAfterNewPod("db1")).containsExactly("db/p1");
+        assertThat(busy.dueNow(cluster.view())).isEmpty();
+
+        nanos += MANY * BusyNamespaces.PAUSE_PER_POLICY.toNanos();
+        assertThat(busy.dueNow(cluster.view())).hasSize(MANY);
+        nanos += MANY * BusyNamespaces.PAUSE_PER_POLICY.toNanos();
+        assertThat(busy.dueNow(cluster.view())).as("without a further change").isEmpty();
+    }
+}
