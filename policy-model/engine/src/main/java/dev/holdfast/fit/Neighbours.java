@@ -57,12 +57,14 @@ final class Neighbours {
     /** Fills the overlay so that the pods of one namespace are where another view has them. */
     void follow(ClusterView other, String namespace) {
         Set<String> names = view.podsChangedIn(other, namespace);
-        Stream.concat(view.nodes().stream(), other.nodes().stream())
-                .map(NodeState::name)
-                .filter(node -> !Objects.equals(view.node(node), other.node(node)))
-                .flatMap(node -> other.podsOn(node).stream())
-                .filter(pod -> pod.namespace().equals(namespace))
-                .forEach(pod -> names.add(pod.name()));
+        if (!view.sharesNodesWith(other)) {
+            Stream.concat(view.nodes().stream(), other.nodes().stream())
+                    .map(NodeState::name)
+                    .filter(node -> !Objects.equals(view.node(node), other.node(node)))
+                    .flatMap(node -> other.podsOn(node).stream())
+                    .filter(pod -> pod.namespace().equals(namespace))
+                    .forEach(pod -> names.add(pod.name()));
+        }
         for (String name : names) {
             @Nullable PodState pod = other.pod(namespace, name);
             if (pod == null) {

@@ -266,7 +266,12 @@ public final class NodeFit {
      * constraints, which {@link #fits} skips while several pods move at once.
      */
     public boolean takes(PodState pod, NodeState node) {
-        return fits(pod, node) && !of(pod).skews(node);
+        return fits(pod, node) && !skews(pod, node);
+    }
+
+    /** Whether a pod on a node would break its own spread constraints, while all others stay. */
+    public boolean skews(PodState pod, NodeState node) {
+        return of(pod).skews(node);
     }
 
     /** How much is left on the node, to choose between equals; more is better. */

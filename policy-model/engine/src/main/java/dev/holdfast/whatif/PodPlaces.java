@@ -1,5 +1,7 @@
 package dev.holdfast.whatif;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.holdfast.fit.MisplacedDisk;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Obstacle;
@@ -10,7 +12,7 @@ import dev.holdfast.placement.LocalityScorer;
 import dev.holdfast.placement.NodeFilter;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
-import dev.holdfast.policy.Domain;
+import dev.holdfast.placement.nodes.Lazy;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.ToDo;
@@ -26,11 +28,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +55,7 @@ public final class PodPlaces {
     private final List<VolumeInUse> inUse;
 
     /** The nodes that the policies allow because kube-scheduler offers no better ones. */
-    private final Set<String> bestOffered;
+    private final Lazy<Predicate<OfNode>> bestOffered = new Lazy<>(this::bestOffered);
 
     /** Whether only the refusals count by which the pod would not start. */
     private boolean onlyStart;
@@ -67,9 +67,9 @@ public final class PodPlaces {
         private boolean checked;
         private Optional<Obstacle> obstacle = Optional.empty();
 
-        private OfNode(NodeState node) {
+        private OfNode(NodeState node, int id) {
             this.node = node;
-            this.id = view.nodeId(node.name());
+            this.id = id;
         }
 
         /** The node. */
@@ -93,8 +93,8 @@ public final class PodPlaces {
 
         /** Whether the policies allow it, enforced or not. */
         public boolean allowedByPolicy() {
-            return bestOffered.contains(node.name())
-                    || decision.objections().refusal(id).isEmpty()
+            return decision.objections().refusal(id).isEmpty()
+                    || bestOffered.get().test(this)
                     || (onlyStart
                             && obstacle().isEmpty()
                             && !UsableNodes.lacksStorage(view, pod, node));
@@ -119,11 +119,25 @@ public final class PodPlaces {
         this.now = now;
         this.decision = decision;
         this.inUse = inUse;
-        this.nodes = view.nodes().stream().map(OfNode::new).toList();
-        this.bestOffered =
-                Placement.takesLesserNode(view, pod, now)
-                        ? Set.copyOf(allowedOfOffered(pod))
-                        : Set.of();
+        this.nodes =
+                view.nodeIdsByName().stream()
+                        .map(id -> new OfNode(requireNonNull(view.node(id)), id))
+                        .toList();
+    }
+
+    private Predicate<OfNode> bestOffered() {
+        if (!Placement.takesLesserNode(view, pod, now)) {
+            return _ -> false;
+        }
+        NodeFilter strict = Placement.beforeWait(view, pod, now).objections();
+        Predicate<OfNode> best =
+                one -> strict.refusal(one.id).isEmpty() && one.obstacle().isEmpty();
+        // Only where none of the best nodes takes the pod must all others be checked.
+        if (nodes.stream().anyMatch(best)) {
+            return best;
+        }
+        Set<String> lesser = Set.copyOf(allowedOfOffered(pod));
+        return one -> lesser.contains(one.node.name());
     }
 
     /**
@@ -282,33 +296,8 @@ public final class PodPlaces {
 
     /** The node that it would get, of equals the one with most room; empty if it stays pending. */
     public Optional<NodeState> likely() {
-        return bestOf(nodes.stream().filter(OfNode::allowed)).or(() -> bestOf(possible()));
-    }
-
-    private Optional<NodeState> bestOf(Stream<OfNode> some) {
-        Map<String, Long> siblings = decision.isOfMember() ? Map.of() : siblingsByZone();
-        return some.max(
-                        Comparator.comparing(
-                                        (OfNode one) -> room.overbooked(pod, one.node).isEmpty())
-                                .thenComparing(byScore())
-                                .thenComparingLong(
-                                        one -> -siblings.getOrDefault(zone(one.node), 0L))
-                                .thenComparingDouble(one -> room.left(one.node))
-                                .thenComparing(one -> one.node.name(), Comparator.reverseOrder()))
-                .map(OfNode::node);
-    }
-
-    /** By default kube-scheduler prefers the zone with the fewest pods of the same owner. */
-    private Map<String, Long> siblingsByZone() {
-        return view.pods(pod.namespace()).stream()
-                .filter(other -> other.owner().isPresent() && other.owner().equals(pod.owner()))
-                .flatMap(other -> other.node().map(name -> view.node(name)).stream())
-                .collect(Collectors.groupingBy(PodPlaces::zone, Collectors.counting()));
-    }
-
-    /** A node without a zone stands for itself. */
-    private static String zone(NodeState node) {
-        return node.labels().getOrDefault(Domain.ZONE.key(), node.name());
+        LikelyNode choice = new LikelyNode(view, room, pod, this);
+        return choice.among(OfNode::allowed).or(() -> choice.among(this::isPossible));
     }
 
     /**
@@ -407,7 +396,7 @@ public final class PodPlaces {
 
     /** Returns the answer for one node of the view. */
     OfNode on(NodeState node) {
-        return new OfNode(node);
+        return new OfNode(node, view.nodeId(node.name()));
     }
 
     /** To uncordon a node does not help if something else is in the way, too. */

@@ -55,6 +55,9 @@ import org.jspecify.annotations.Nullable;
  * against the dry run's {@link StepLimit}. Not thread-safe.
  */
 final class PlannedPlacement {
+    private static final String LONG =
+            "The result is long, so it lists at most one refused node for the later members.";
+
     /** Reasons that say that something is unknown, and not that the node is wrong. */
     private static final Set<ReasonCode> UNCERTAIN_REASONS =
             Set.of(ReasonCode.COPIES_UNKNOWN, ReasonCode.GROUP_UNKNOWN);
@@ -202,11 +205,13 @@ final class PlannedPlacement {
     /** Filters and scores the nodes for a pod, and binds it to the best one in the view. */
     private Member scheduled(PodState pod) {
         PodPlaces places = places(pod);
-        List<Refusal> refused = NodeRefusals.of(places);
         Optional<NodeState> likely = places.likely();
         if (likely.isEmpty()) {
-            return preemptFor(pod, places) ? scheduled(pod) : withoutNode(pod, places, refused);
+            return preemptFor(pod, places)
+                    ? scheduled(pod)
+                    : withoutNode(pod, places, NodeRefusals.of(places));
         }
+        List<Refusal> refused = refusalsToList(places);
         Optional<StartTrouble> trouble =
                 nodesAreLost
                         ? Optional.empty()
@@ -331,13 +336,21 @@ final class PlannedPlacement {
                 listed(refused));
     }
 
+    /** A member that gets a node needs no check of all others, once the answer is very long. */
+    private List<Refusal> refusalsToList(PodPlaces places) {
+        if (plan.stepLimit().mayCheckToList(places.nodes().size())) {
+            return NodeRefusals.of(places);
+        }
+        objections.note(LONG);
+        return List.of();
+    }
+
     /** In a very long answer, one reason and one node stand for all. */
     private List<Refusal> listed(List<Refusal> refused) {
         if (refused.isEmpty() || plan.stepLimit().mayList(refused)) {
             return refused;
         }
-        objections.note(
-                "The result is long, so the later members have only one of their refused nodes.");
+        objections.note(LONG);
         Refusal one = refused.getFirst();
         return List.of(
                 new Refusal(

@@ -34,6 +34,9 @@ final class StepLimit {
     /** How many names of refused nodes an answer lists. A reason counts as ten. */
     private static final int NAMES = 300_000;
 
+    /** How many nodes are checked, for all pods together, only to list the refused ones. */
+    private static final int CHECKS = 1_000_000;
+
     /** Looks at a member, in the search for a worst failure, that count as one step. */
     private static final int MEMBERS = 8;
 
@@ -44,6 +47,7 @@ final class StepLimit {
     private final BooleanSupplier abandoned;
     private long left;
     private long names = NAMES;
+    private long checks = CHECKS;
 
     /** Ends a plan that has used its steps, or whose caller is gone. */
     static final class Spent extends RuntimeException {
@@ -110,6 +114,12 @@ final class StepLimit {
     boolean mayList(List<PlacementReview.Refusal> refused) {
         names -= refused.stream().mapToLong(one -> 10 + one.nodes().size()).sum();
         return names >= 0;
+    }
+
+    /** Counts nodes that are checked only to list the refused ones; false if that is too much. */
+    boolean mayCheckToList(int nodes) {
+        checks -= nodes;
+        return checks >= 0 && names >= 0;
     }
 
     /**

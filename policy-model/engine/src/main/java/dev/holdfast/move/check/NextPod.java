@@ -42,7 +42,7 @@ final class NextPod {
                         .filter(one ->
                                 (!steered || one.allowedByPolicy())
                                         && one.obstacle().isEmpty()
-                                        && left.takes(waiting, one.node()))
+                                        && !left.skews(waiting, one.node()))
                         .sorted(places.byScore().reversed())
                         .toList();
     }
