@@ -7,6 +7,7 @@ import dev.holdfast.placement.member.OtherMembers.Placed;
 import dev.holdfast.placement.member.OtherMembers.Spot;
 import dev.holdfast.placement.member.OwnGroup;
 import dev.holdfast.placement.member.PodNodes;
+import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Replication;
@@ -16,7 +17,6 @@ import dev.holdfast.replica.GroupBounds;
 import dev.holdfast.replica.GroupBuilder;
 import dev.holdfast.replica.RoleContext;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.Topology;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Answers "how well would the database survive with this member on that node?" for one role of a
@@ -49,6 +48,9 @@ import java.util.stream.Stream;
  * belong in one zone, which the methods about racks check.
  */
 final class RoleValue {
+    /** Limits the pods of one StatefulSet that are looked at. */
+    private static final int MOST_REPLICAS = 1000;
+
     private final RoleContext role;
     private final PodNodes nodes;
     private final PodState pod;
@@ -110,27 +112,29 @@ final class RoleValue {
     }
 
     /**
-     * Whether the group lacks members only because a larger shard has set the generated factor. No
-     * StatefulSet will make them, so a node is not good because they could make up for it.
+     * Whether the group lacks members only because a larger shard has set the generated factor.
+     * Unless a StatefulSet wants them, they may never come, so no node is good because they could
+     * make up for it. If an operator adds them after all, each takes the best node in its turn.
      */
     private boolean isSmallerShard(Replication replication) {
-        if (!role.policy().policy().generated()
-                || (replication.sharing() != Replication.By.Labels
-                        && replication.sharing() != Replication.By.Pattern)) {
+        DataPlacementPolicy policy = role.policy().policy();
+        boolean sharded =
+                replication.sharing() == Replication.By.Labels
+                        || replication.sharing() == Replication.By.Pattern;
+        if (!policy.generated() || !sharded) {
             return false;
         }
-        List<PodState> present = new ArrayList<>(List.of(pod));
-        present.addAll(others.waiting());
-        others.placed().forEach(other -> present.add(other.pod()));
-        return present.stream()
-                        .filter(member -> member.ordinal().isPresent())
-                        .map(member -> member.owner().orElseThrow().name())
-                        .distinct()
-                        .flatMap(
-                                name -> Stream.ofNullable(role.view().owner(pod.namespace(), name)))
-                        .mapToInt(StatefulSetState::replicas)
-                        .sum()
-                <= present.size();
+        Set<String> present = new HashSet<>(Set.of(pod.name()));
+        others.waiting().forEach(other -> present.add(other.name()));
+        others.placed().forEach(other -> present.add(other.pod().name()));
+        return role.view().statefulSets(pod.namespace(), policy.spec().selector()).stream()
+                .flatMap(set ->
+                        IntStream.range(0, Math.min(set.replicas(), MOST_REPLICAS))
+                                .mapToObj(set::pod))
+                .noneMatch(wanted ->
+                        !present.contains(wanted.name())
+                                && role.members().matches(wanted)
+                                && role.members().groupsOf(wanted).contains(others.group()));
     }
 
     /** How many members were looked at for all answers so far. */
