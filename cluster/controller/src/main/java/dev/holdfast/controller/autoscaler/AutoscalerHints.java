@@ -203,7 +203,7 @@ public final class AutoscalerHints extends Reconciler {
     protected void beforeRound(ClusterView view) {
         for (String key : busy.dueNow(view)) {
             repeatPass(key);
-            enqueue(key);
+            resume(key);
         }
     }
 

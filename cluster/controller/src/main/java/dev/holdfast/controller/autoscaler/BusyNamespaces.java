@@ -13,10 +13,10 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * A change of a claim, a volume or another database may concern any policy of its namespace. To
- * judge hundreds of policies after each change would keep the leader busy, so in such a namespace
- * only those whose own members have changed are due at once, and the others take turns with a
- * pause. For one thread.
+ * A change of a claim, a volume, a StatefulSet or another database may concern any policy of its
+ * namespace. To judge hundreds of policies after each change would keep the leader busy, so in such
+ * a namespace only those whose own members have changed are due at once, and the others take turns
+ * with a pause. For one thread.
  */
 final class BusyNamespaces {
     /** The pause between two turns of a namespace, for each of its policies. */
@@ -38,6 +38,10 @@ final class BusyNamespaces {
 
     /** Returns the keys of the policies that a change makes due now. */
     Set<String> dueAfter(Changed change) {
+        // The same view twice is the resync after a change of nodes, which has its own pause.
+        if (change.before() == change.now()) {
+            return change.policies();
+        }
         Set<String> due = new LinkedHashSet<>();
         Set<String> unpaused = new HashSet<>();
         for (String namespace : change.namespaces()) {

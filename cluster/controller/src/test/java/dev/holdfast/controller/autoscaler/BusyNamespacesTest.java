@@ -46,6 +46,10 @@ final class BusyNamespacesTest {
         assertThat(dueAfterNewPod("db0")).hasSize(MANY);
 
         assertThat(dueAfterNewPod("db1")).containsExactly("db/p1");
+        ClusterView same = cluster.view();
+        assertThat(busy.dueAfter(new Changed(same, same, Set.of("db"), Set.of("db"), Set.of())))
+                .as("after a change of nodes")
+                .hasSize(MANY);
         assertThat(busy.dueNow(cluster.view())).isEmpty();
 
         nanos += MANY * BusyNamespaces.PAUSE_PER_POLICY.toNanos();
