@@ -294,7 +294,7 @@ public final class PodPlaces {
         return Optional.ofNullable(best).map(OfNode::node);
     }
 
-    /** The node that it would get, of equals the one with most room; empty if it stays pending. */
+    /** The node that it would probably get; empty if it stays pending. */
     public Optional<NodeState> likely() {
         LikelyNode choice = new LikelyNode(view, room, pod, this);
         return choice.among(OfNode::allowed).or(() -> choice.among(this::isPossible));

@@ -59,6 +59,12 @@ class IndexedViewTest {
                             view.policies(NAMESPACE).stream()
                                     .filter(it -> it.selects(pod))
                                     .toList());
+            PodState job = pod.with(it -> it.claims = List.of(new PodState.Mount("data", "data")));
+            assertThat(view.candidatePolicies(job))
+                    .containsAll(
+                            view.policies(NAMESPACE).stream()
+                                    .filter(it -> it.isInitializedBy(job))
+                                    .toList());
         }
     }
 
@@ -91,7 +97,13 @@ class IndexedViewTest {
                                                 "values",
                                                 List.of("other"))));
         Map<String, Object> role =
-                Map.of("name", "all", "replication", Map.of("by", "All", "factor", 3));
+                Map.of(
+                        "name",
+                        "all",
+                        "replication",
+                        Map.of("by", "All", "factor", 3),
+                        "initializers",
+                        Map.of("matchLabels", Map.of("tier", "v" + random.nextInt(3))));
         DecodedPolicy decoded =
                 PolicyDecoder.decode(
                         Map.of(

@@ -55,9 +55,6 @@ import org.jspecify.annotations.Nullable;
  * against the dry run's {@link StepLimit}. Not thread-safe.
  */
 final class PlannedPlacement {
-    private static final String LONG =
-            "The result is long, so it lists at most one refused node for the later members.";
-
     /** Reasons that say that something is unknown, and not that the node is wrong. */
     private static final Set<ReasonCode> UNCERTAIN_REASONS =
             Set.of(ReasonCode.COPIES_UNKNOWN, ReasonCode.GROUP_UNKNOWN);
@@ -211,7 +208,6 @@ final class PlannedPlacement {
                     ? scheduled(pod)
                     : withoutNode(pod, places, NodeRefusals.of(places));
         }
-        List<Refusal> refused = refusalsToList(places);
         Optional<StartTrouble> trouble =
                 nodesAreLost
                         ? Optional.empty()
@@ -224,8 +220,10 @@ final class PlannedPlacement {
                                 .filter(its -> its.obstacle().isPresent());
         if (trouble.isPresent()) {
             objections.podCannotStart(trouble.get().text(), trouble.get().toDo());
-            return notStarted(pod, trouble.get().obstacle().map(Obstacle::message), refused);
+            return notStarted(
+                    pod, trouble.get().obstacle().map(Obstacle::message), NodeRefusals.of(places));
         }
+        List<Refusal> refused = refusalsToList(places);
         Optional<String> node = likely.map(NodeState::name);
         doubt(pod, likely.get(), places);
         if (!(places.decision() instanceof PlacementDecision.ScoresAndRefusals)) {
@@ -336,12 +334,13 @@ final class PlannedPlacement {
                 listed(refused));
     }
 
-    /** A member that gets a node needs no check of all others, once the answer is very long. */
+    /** A member that gets a node needs no check of all others, once the plan is very large. */
     private List<Refusal> refusalsToList(PodPlaces places) {
         if (plan.stepLimit().mayCheckToList(places.nodes().size())) {
             return NodeRefusals.of(places);
         }
-        objections.note(LONG);
+        objections.note(
+                "The plan is large, so it lists no refused nodes for the later members that get a node.");
         return List.of();
     }
 
@@ -350,7 +349,8 @@ final class PlannedPlacement {
         if (refused.isEmpty() || plan.stepLimit().mayList(refused)) {
             return refused;
         }
-        objections.note(LONG);
+        objections.note(
+                "The result is long, so the later members have only one of their refused nodes.");
         Refusal one = refused.getFirst();
         return List.of(
                 new Refusal(
