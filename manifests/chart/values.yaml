@@ -60,7 +60,7 @@ secretFiles: ""
 logLevel: INFO
 
 # For Holdfast's container. To choose the memory, see docs/explanation/running.md#how-much-to-give.
-# A memory limit of 1 GB or more selects the garbage collector G1. A CPU limit delays responses.
+# A memory limit of 1 GB or more selects the garbage collector G1, and one of up to 320Mi only Java's quick compiler. A CPU limit delays responses.
 resources:
   requests: {cpu: 250m, memory: 512Mi}
   limits: {memory: 512Mi}

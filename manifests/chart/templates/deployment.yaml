@@ -95,10 +95,15 @@ spec:
         # Java takes a quarter of the memory limit by itself.
         - name: JAVA_TOOL_OPTIONS
           value: -XX:MaxRAMPercentage=60{{ with include "holdfast.logOption" . }} {{ . }}{{ end }}
-        {{- if ge (include "holdfast.memoryBytes" . | int64) 1000000000 }}
+        {{- $memory := include "holdfast.memoryBytes" . | int64 }}
+        {{- if ge $memory 1000000000 }}
         # G1 needs more memory, and does not pause for seconds in a large cluster. Only this variable wins over the image's options.
         - name: _JAVA_OPTIONS
           value: {{ .Files.Get "files/g1.jvm" | trim }}
+        {{- else if and (gt $memory 0) (le $memory 335544320) }}
+        # A cluster that fits into 320 MiB gains less from Java's second compiler than that costs.
+        - name: _JAVA_OPTIONS
+          value: -XX:TieredStopAtLevel=1
         {{- end }}
         ports:
         - {name: hooks, containerPort: {{ $ports.hooks }}}

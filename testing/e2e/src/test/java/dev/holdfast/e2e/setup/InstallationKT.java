@@ -354,6 +354,15 @@ class InstallationKT {
         assertThat(variables.toString().contains("-XX:+UseG1GC")).isEqualTo(g1);
     }
 
+    @ParameterizedTest
+    @CsvSource({"320Mi, true", "256M, true", "512Mi, false", "2Gi, false", "null, false"})
+    void aSmallMemoryLimitChoosesOnlyTheQuickCompiler(String limit, boolean quick) {
+        JsonNode variables =
+                podOf(template("--set=resources.limits.memory=" + limit)).at("/containers/0/env");
+
+        assertThat(variables.toString().contains("-XX:TieredStopAtLevel=1")).isEqualTo(quick);
+    }
+
     @Test
     void aTolerationOfTheUserWinsOverThatOfTheChart() {
         String own =
