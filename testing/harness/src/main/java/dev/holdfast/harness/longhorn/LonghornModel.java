@@ -523,7 +523,7 @@ public final class LonghornModel {
         volumes.values().stream().filter(Volume::isServed).forEach(this::rebuild);
     }
 
-    /** The same for one volume. */
+    /** Ends the running rebuild of one attached volume, or else begins its next one. */
     public void rebuild(String name) {
         Optional.of(volume(name)).filter(Volume::isServed).ifPresent(this::rebuild);
     }
