@@ -7,6 +7,7 @@ import dev.holdfast.placement.NodeFilter;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.placement.member.AbsentMembers;
+import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.Change;
@@ -17,6 +18,7 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.rules.RefusingPolicies;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -37,6 +39,7 @@ final class BindingDecisions implements GuardTurn.Judge {
     private final CurrentState current;
     private final LatestView latest;
     private final LatestClaims claims;
+    private final LesserNodes lesser;
 
     /** The pods that the calls are about, by name. Deleted pods are missing. */
     private final Map<String, CurrentPod> asked;
@@ -49,6 +52,7 @@ final class BindingDecisions implements GuardTurn.Judge {
         this.current = current;
         this.latest = latest;
         this.claims = claims;
+        this.lesser = new LesserNodes(current, latest);
         this.asked = asked;
     }
 
@@ -95,11 +99,17 @@ final class BindingDecisions implements GuardTurn.Judge {
 
     @Override
     public Optional<Verdict> decide(GuardCall call) throws IOException {
-        return Optional.of(
-                switch ((GuardCall.Placing) call.question()) {
+        GuardCall.Placing question = (GuardCall.Placing) call.question();
+        Verdict verdict =
+                switch (question) {
                     case GuardCall.Bind bind -> bind(call, bind);
                     case GuardCall.Choose choose -> choose(call, choose);
-                });
+                };
+        @Nullable CurrentPod pod = asked.get(question.pod());
+        if (pod != null && verdict instanceof Verdict.Refused) {
+            asked.put(question.pod(), lesser.noteRefusal(pod));
+        }
+        return Optional.of(verdict);
     }
 
     private Verdict bind(GuardCall call, GuardCall.Bind bind) throws IOException {
@@ -113,7 +123,7 @@ final class BindingDecisions implements GuardTurn.Judge {
         }
         Optional<Reason> refusal =
                 refusalIfLedgerIsFull(ledger -> ledger.alreadyCounts(pod.name()))
-                        .or(() -> refusal(pod, bind.node()));
+                        .or(() -> refusal(viewWith(pod), pod, bind.node(), call.came()));
         if (refusal.isPresent()) {
             return new Verdict.Refused(List.of(refusal.get()));
         }
@@ -121,7 +131,7 @@ final class BindingDecisions implements GuardTurn.Judge {
         if (entries(latest, pod)
                 .anyMatch(entry ->
                         entry.uid().equals(pod.uid()) && !entry.node().equals(bind.node()))) {
-            Optional<CurrentPod> touched = current.touch(found, bind.node());
+            Optional<CurrentPod> touched = current.touch(found, WellKnown.LET_TO, bind.node());
             if (touched.isEmpty()) {
                 return new Verdict.Busy();
             }
@@ -168,7 +178,7 @@ final class BindingDecisions implements GuardTurn.Judge {
         if (waits.isPresent()) {
             return new Verdict.Refused(List.of(waits.get()));
         }
-        return place(pod, claim.get().claim(), choice);
+        return place(pod, claim.get().claim(), choice, call.came());
     }
 
     /**
@@ -187,7 +197,7 @@ final class BindingDecisions implements GuardTurn.Judge {
      * Allows and records a choice if the pod may run on its node. The choice of an existing
      * PersistentVolume names no node, so any node that can attach the volume is enough.
      */
-    private Verdict place(PodState pod, ClaimState claim, VolumeChoice choice) {
+    private Verdict place(PodState pod, ClaimState claim, VolumeChoice choice, Instant came) {
         // kube-scheduler nominates a node for every pod that waits for a volume. Those nominations
         // are ignored here, or two members in one zone would refuse each other.
         for (PodState other : latest.groupsOf(pod)) {
@@ -200,12 +210,12 @@ final class BindingDecisions implements GuardTurn.Judge {
         ClusterView view = viewWith(pod);
         List<String> nodes = nodes(choice);
         Optional<String> allowed =
-                nodes.stream().filter(node -> refusal(view, pod, node).isEmpty()).findFirst();
+                nodes.stream().filter(node -> refusal(view, pod, node, came).isEmpty()).findFirst();
         if (allowed.isEmpty()) {
             Reason reason =
                     nodes.stream()
                             .findFirst()
-                            .flatMap(node -> refusal(view, pod, node))
+                            .flatMap(node -> refusal(view, pod, node, came))
                             .orElseGet(() ->
                                     Reason.of(
                                             ReasonCode.NODE_UNKNOWN,
@@ -323,17 +333,11 @@ final class BindingDecisions implements GuardTurn.Judge {
         return latest.view().apply(new Change.PodPut(pod));
     }
 
-    private Optional<Reason> refusal(PodState pod, String node) {
-        return refusal(viewWith(pod), pod, node);
-    }
-
     /**
-     * Returns why a pod may not run on a node. After the policy's {@code maxWait}, a node that is
-     * not the best is normally accepted, since kube-scheduler may have had no better feasible one.
-     * That does not hold if another member was placed so recently that the scheduler may not have
-     * known: the refusal makes it choose again.
+     * Returns why a pod may not run on a node. For a member that need not wait for one of the best
+     * nodes, {@link LesserNodes} decides about the others.
      */
-    private Optional<Reason> refusal(ClusterView view, PodState pod, String node) {
+    private Optional<Reason> refusal(ClusterView view, PodState pod, String node, Instant came) {
         int id = view.nodeId(node);
         if (id < 0) {
             return Optional.of(
@@ -354,8 +358,7 @@ final class BindingDecisions implements GuardTurn.Judge {
         boolean allowed =
                 verdict[0] == NodeFilter.ALLOWED
                         && (decision.objections().refusal(id).isEmpty()
-                                || latest.groupsOf(pod).stream()
-                                        .noneMatch(latest::wasRecentlyPlaced));
+                                || lesser.isInformedChoice(pod, came));
         return allowed
                 ? Optional.empty()
                 : Optional.of(decision.objections().reasons(id).getFirst());

@@ -121,12 +121,12 @@ public interface CurrentState {
     List<DisruptionBudget> budgets(String namespace) throws IOException;
 
     /**
-     * Notes the node on a pod, which changes its resourceVersion. A binding to another node that
-     * the guard allowed earlier is conditional on the old version, and now fails.
+     * Annotates a pod, which changes its resourceVersion. A binding that the guard allowed earlier
+     * is conditional on the old version, and now fails.
      *
      * @return the pod with its new version; empty when it had another version than this
      */
-    Optional<CurrentPod> touch(CurrentPod pod, String node) throws IOException;
+    Optional<CurrentPod> touch(CurrentPod pod, String key, String value) throws IOException;
 
     /**
      * Changes the resourceVersion of an entry's claim or volume, so that kube-scheduler's update

@@ -240,7 +240,8 @@ class GuardModelTest {
                 (steps, view) ->
                         new SharedState(steps, view) {
                             @Override
-                            public Optional<CurrentPod> touch(CurrentPod pod, String node) {
+                            public Optional<CurrentPod> touch(
+                                    CurrentPod pod, String key, String value) {
                                 return Optional.of(pod);
                             }
                         },

@@ -169,6 +169,42 @@ class GuardTest {
                         });
         assertThat(Guard.await(slow.bind(view, "ns", "db-0", "db-0", "b1")))
                 .isInstanceOf(Verdict.Refused.class);
-        assertThat(bind(state, view, "db-0", 6)).isInstanceOf(Verdict.Allowed.class);
+        assertThat(bind(state, view, "db-0", 6)).isInstanceOf(Verdict.Refused.class);
+        assertThat(bind(state, view, "db-0", 7)).isInstanceOf(Verdict.Allowed.class);
+    }
+
+    /** All members start at once, so the database is down without the second. */
+    private static SharedState withFirstMemberBound(ClusterView view) throws IOException {
+        SharedState state = new SharedState(view);
+        state.bind("db-1", "b1", bind(state, view, "db-1", 0));
+        return state;
+    }
+
+    private static ClusterView allWait(Map<String, String> annotations) {
+        return new SmallCluster()
+                .nodes("a1", "b1", "c1")
+                .enforce("replication: {factor: 3}, survive: [{lose: {zone: 1}}]")
+                .db("db-0", "db-1", "db-2")
+                .change("db-0", pod -> pod.annotations = annotations)
+                .view();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 11, 60, 119})
+    void aBindingThatWasLongOnItsWayDoesNotJoinAnotherMembersZone(int second) throws IOException {
+        ClusterView view = allWait(Map.of());
+        SharedState state = withFirstMemberBound(view);
+
+        assertThat(bind(state, state.view(), "db-0", second)).isInstanceOf(Verdict.Refused.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"soon", "2000-01-01T00:00:00Z", "2999-01-01T00:00:00Z"})
+    void aNeededMemberGetsTheLesserNodeThatIsChosenAgain(String oldNote) throws IOException {
+        ClusterView view = allWait(Map.of(WellKnown.CHOOSE_AGAIN_SINCE, oldNote));
+        SharedState state = withFirstMemberBound(view);
+
+        assertThat(bind(state, state.view(), "db-0", 11)).isInstanceOf(Verdict.Refused.class);
+        assertThat(bind(state, state.view(), "db-0", 12)).isInstanceOf(Verdict.Allowed.class);
     }
 }

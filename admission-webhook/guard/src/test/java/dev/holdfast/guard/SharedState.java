@@ -228,13 +228,21 @@ class SharedState implements CurrentState {
     }
 
     @Override
-    public Optional<CurrentPod> touch(CurrentPod pod, String node) throws IOException {
+    public Optional<CurrentPod> touch(CurrentPod pod, String key, String value) throws IOException {
         return call(
                 "touch",
                 () ->
                         Optional.ofNullable(pods.get(pod.pod().name()))
                                 .filter(stored -> stored.version().equals(pod.version()))
-                                .map(stored -> put(stored.pod())));
+                                .map(stored ->
+                                        put(
+                                                stored.pod()
+                                                        .with(fields -> {
+                                                            fields.annotations =
+                                                                    new HashMap<>(
+                                                                            fields.annotations);
+                                                            fields.annotations.put(key, value);
+                                                        }))));
     }
 
     @Override

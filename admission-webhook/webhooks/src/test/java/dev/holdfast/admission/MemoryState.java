@@ -140,7 +140,7 @@ class MemoryState implements CurrentState, MemberOwners {
     }
 
     @Override
-    public Optional<CurrentPod> touch(CurrentPod pod, String node) {
+    public Optional<CurrentPod> touch(CurrentPod pod, String key, String value) {
         throw new AssertionError("no pod is let onto two nodes here");
     }
 

@@ -60,6 +60,12 @@ public final class WellKnown {
     public static final String LET_TO = "holdfast.dev/let-to";
 
     /**
+     * Annotation: when the guard refused a node that kube-scheduler may have chosen before another
+     * member was placed. A later choice is newer than that placement.
+     */
+    public static final String CHOOSE_AGAIN_SINCE = "holdfast.dev/choose-again-since";
+
+    /**
      * Annotation: the resourceVersion that an object had when Holdfast wrote it. It makes sure that
      * the write changes the object, and so its version.
      */

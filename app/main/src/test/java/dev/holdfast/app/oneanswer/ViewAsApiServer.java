@@ -89,7 +89,7 @@ record ViewAsApiServer(ClusterView view, PresetResources resources) implements C
     }
 
     @Override
-    public Optional<CurrentPod> touch(CurrentPod pod, String node) {
+    public Optional<CurrentPod> touch(CurrentPod pod, String key, String value) {
         throw new AssertionError("a dry run wrote a pod");
     }
 

@@ -27,6 +27,9 @@ final class ApiServer implements CurrentState, MemberOwners {
     private final BiFunction<ClusterView, PolicyMembers, DatabaseFacts> facts;
     private final Map<String, Ledger> ledgers = new HashMap<>();
 
+    /** The annotations that the guard has written, by the pod's uid. */
+    private final Map<String, Map<String, String>> notes = new HashMap<>();
+
     ApiServer(
             Supplier<ClusterView> view,
             BiFunction<ClusterView, PolicyMembers, DatabaseFacts> facts) {
@@ -34,9 +37,11 @@ final class ApiServer implements CurrentState, MemberOwners {
         this.view = view;
     }
 
-    private static CurrentPod current(PodState pod) {
+    private CurrentPod current(PodState pod) {
+        Map<String, String> annotations = new HashMap<>(pod.annotations());
+        annotations.putAll(notes.getOrDefault(pod.uid(), Map.of()));
         return new CurrentPod(
-                pod,
+                pod.with(fields -> fields.annotations = annotations),
                 "",
                 Optional.empty(),
                 pod.namespace().equals(LonghornObjects.NAMESPACE)
@@ -57,13 +62,13 @@ final class ApiServer implements CurrentState, MemberOwners {
 
     @Override
     public Optional<CurrentPod> pod(String namespace, String name) {
-        return Optional.ofNullable(view.get().pod(namespace, name)).map(ApiServer::current);
+        return Optional.ofNullable(view.get().pod(namespace, name)).map(this::current);
     }
 
     @Override
     public List<CurrentPod> selected(DataPlacementPolicy policy) {
         return view.get().pods(policy.namespace(), policy.spec().selector()).stream()
-                .map(ApiServer::current)
+                .map(this::current)
                 .toList();
     }
 
@@ -71,7 +76,7 @@ final class ApiServer implements CurrentState, MemberOwners {
     public List<CurrentPod> unbound(String namespace) {
         return view.get().pods(namespace).stream()
                 .filter(PodState::isPending)
-                .map(ApiServer::current)
+                .map(this::current)
                 .toList();
     }
 
@@ -88,8 +93,9 @@ final class ApiServer implements CurrentState, MemberOwners {
     }
 
     @Override
-    public Optional<CurrentPod> touch(CurrentPod pod, String node) {
-        return Optional.of(pod);
+    public Optional<CurrentPod> touch(CurrentPod pod, String key, String value) {
+        notes.computeIfAbsent(pod.pod().uid(), _ -> new HashMap<>()).put(key, value);
+        return Optional.of(current(pod.pod()));
     }
 
     @Override

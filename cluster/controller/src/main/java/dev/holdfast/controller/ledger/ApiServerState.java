@@ -300,12 +300,12 @@ public final class ApiServerState implements CurrentState {
     }
 
     @Override
-    public Optional<CurrentPod> touch(CurrentPod pod, String node) throws IOException {
+    public Optional<CurrentPod> touch(CurrentPod pod, String key, String value) throws IOException {
         ObjectMeta metadata =
                 touched(pod.pod().name(), pod.version())
                         .withNamespace(pod.pod().namespace())
                         .withUid(pod.pod().uid())
-                        .addToAnnotations(WellKnown.LET_TO, node)
+                        .addToAnnotations(key, value)
                         .build();
         return LedgerRequests.write(() -> patch(Kinds.POD, metadata)).map(this::pod);
     }

@@ -12,6 +12,7 @@ import dev.holdfast.harness.CommandResult;
 import dev.holdfast.harness.Namespaced;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -77,12 +78,35 @@ final class LedgerKT {
                 .contains("denied the request: HF1007");
     }
 
+    /**
+     * The database is down without the second member, so that one does not wait for a best node.
+     */
+    @Test
+    void aLateBindingToAUsedZoneIsRefusedUntilTheSchedulerHasChosenAgain()
+            throws InterruptedException {
+        String waiting = holdfast.namespaceWithSpec("roles: [{" + ONE_EACH + "}]");
+        cluster.createStatefulSet(holdfast.members(waiting, 3).parallel().scheduledBy("nobody"));
+        cluster.in(waiting).awaitPods(pods -> pods.size() == 3, "three members");
+        bind(Manifests.ACCOUNT, waiting, "db-0", zoneA.getFirst()).orThrow();
+        // Longer than a scheduler may need to learn of the first member.
+        Thread.sleep(Duration.ofSeconds(7));
+
+        assertThat(bind(Manifests.ACCOUNT, waiting, "db-1", zoneA.getLast()).errors())
+                .contains("denied the request: HF1007");
+        bind(Manifests.ACCOUNT, waiting, "db-1", zoneA.getLast()).orThrow();
+    }
+
     private CommandResult bind(String user, String pod, String node) {
+        return bind(user, namespace, pod, node);
+    }
+
+    private CommandResult bind(String user, String namespace, String pod, String node) {
         String binding =
                 """
                 {"apiVersion": "v1", "kind": "Binding", "metadata": {"name": "%s", "uid": "%s"}, "target": {"kind": "Node", "name": "%s"}}
                 """
-                        .formatted(pod, in.pod(pod).getMetadata().getUid(), node);
+                        .formatted(
+                                pod, cluster.in(namespace).pod(pod).getMetadata().getUid(), node);
         return cluster.kubectlOn(
                 binding,
                 "create",
