@@ -708,8 +708,8 @@ public final class ClusterView {
     }
 
     /**
-     * Returns the policies that select a pod or that it initializes a member of, and perhaps some
-     * others, sorted by name.
+     * Returns the policies that may place a pod, as a member or as an initializer, sorted by name.
+     * The caller checks each one.
      */
     public List<PolicyMembers> candidatePolicies(PodState pod) {
         return KnownInitializer.of(pod).isPresent()

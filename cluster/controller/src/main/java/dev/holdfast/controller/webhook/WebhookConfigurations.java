@@ -155,7 +155,7 @@ public final class WebhookConfigurations implements LeaderTask {
         if (drivers.add(change.now(), namespaces)) {
             last = Optional.empty();
         }
-        namespaces.removeIf(namespace -> !hasOtherPolicies(change, namespace));
+        namespaces.removeIf(namespace -> hasSamePolicies(change, namespace));
         if (!namespaces.isEmpty()) {
             last = Optional.empty();
             Set<String> outdated = new HashSet<>();
@@ -166,20 +166,16 @@ public final class WebhookConfigurations implements LeaderTask {
     }
 
     /** Most changes are of members only, and must not compare all policies of their namespace. */
-    private static boolean hasOtherPolicies(Changed change, String namespace) {
+    private static boolean hasSamePolicies(Changed change, String namespace) {
         ClusterView before = change.before();
         ClusterView now = change.now();
-        boolean onlyMembers =
-                before.pending(namespace).equals(now.pending(namespace))
-                        && before.policiesChangedIn(now, namespace).stream()
-                                .map(name -> namespace + "/" + name)
-                                .allMatch(key ->
-                                        before.policy(key)
-                                                .map(PolicyMembers::policy)
-                                                .equals(
-                                                        now.policy(key)
-                                                                .map(PolicyMembers::policy)));
-        return !onlyMembers && !readable(before, namespace).equals(readable(now, namespace));
+        return before.pending(namespace).equals(now.pending(namespace))
+                && before.policiesChangedIn(now, namespace).stream()
+                        .map(name -> namespace + "/" + name)
+                        .allMatch(key ->
+                                before.policy(key)
+                                        .map(PolicyMembers::policy)
+                                        .equals(now.policy(key).map(PolicyMembers::policy)));
     }
 
     /**
