@@ -81,6 +81,7 @@ public final class AutoscalerHints extends Reconciler {
     /** One pass over all members of a policy, in batches. */
     private static final class Pass {
         final Instant begun;
+        final int size;
         final Queue<String> members;
         int marked;
         int failures;
@@ -88,6 +89,7 @@ public final class AutoscalerHints extends Reconciler {
 
         Pass(Instant begun, Set<String> members) {
             this.begun = begun;
+            this.size = members.size();
             this.members = new ArrayDeque<>(members);
         }
     }
@@ -98,7 +100,7 @@ public final class AutoscalerHints extends Reconciler {
     private final boolean enabled;
 
     private final InstantSource clock;
-    private final BusyNamespaces busy;
+    private final HintPauses pauses;
 
     private final Map<String, Pass> passes = new HashMap<>();
     private final Map<String, HintDamping> dampings = new HashMap<>();
@@ -132,7 +134,7 @@ public final class AutoscalerHints extends Reconciler {
         this.drifted = drifted;
         this.enabled = enabled;
         this.clock = clock;
-        this.busy = new BusyNamespaces(nanos);
+        this.pauses = new HintPauses(nanos);
     }
 
     /**
@@ -183,7 +185,7 @@ public final class AutoscalerHints extends Reconciler {
         if (!enabled) {
             return List.of();
         }
-        Set<String> keys = busy.dueAfter(change);
+        Set<String> keys = pauses.dueAfter(change);
         change.namespaces().forEach(namespace -> keys.add(namespace + UNGUARDED));
         keys.forEach(this::repeatPass);
         ClusterView now = change.now();
@@ -201,7 +203,7 @@ public final class AutoscalerHints extends Reconciler {
 
     @Override
     protected void beforeRound(ClusterView view) {
-        for (String key : busy.dueNow(view)) {
+        for (String key : pauses.dueNow(view)) {
             repeatPass(key);
             resume(key);
         }
@@ -230,7 +232,7 @@ public final class AutoscalerHints extends Reconciler {
 
     @Override
     protected void reset() {
-        busy.clear();
+        pauses.clear();
         passes.clear();
         dampings.clear();
         strays.clear();
@@ -299,6 +301,10 @@ public final class AutoscalerHints extends Reconciler {
     }
 
     private Optional<Duration> turn(ClusterView view, String key) throws IOException {
+        Optional<Duration> pause = pauses.untilNextPass(key);
+        if (pause.isPresent()) {
+            return pause;
+        }
         HintDamping damping = dampings.computeIfAbsent(key, _ -> new HintDamping());
         // After an exception, the retry begins a new pass.
         @Nullable Pass pass = passes.remove(key);
@@ -369,6 +375,7 @@ public final class AutoscalerHints extends Reconciler {
 
     private Optional<Duration> end(ClusterView view, String key, Pass pass, HintDamping damping) {
         counts.put(key, pass.marked);
+        pauses.passEnded(key, pass.size);
         if (pass.again) {
             enqueue(key);
         }
