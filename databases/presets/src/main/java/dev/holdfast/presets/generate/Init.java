@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The output of {@code holdfast init}. A user whose databases have no written policies gets them as
@@ -95,12 +96,13 @@ public record Init(
                         MoveWish.of(given, resources, draft.namespace(), draft.members())
                                 == MoveWish.ASKED));
         Map<PolicyDraft, PolicyDraft.Fixed> fixed = fix(drafts, databases.view());
+        Map<String, List<PolicyDraft>> readyByNamespace =
+                drafts.stream()
+                        .filter(PolicyDraft::isReady)
+                        .collect(Collectors.groupingBy(PolicyDraft::namespace));
         List<DataPlacementPolicy> stopped = new ArrayList<>();
         for (String namespace : namespaces) {
-            List<PolicyDraft> ready =
-                    drafts.stream()
-                            .filter(draft -> draft.isReady() && draft.namespace().equals(namespace))
-                            .toList();
+            List<PolicyDraft> ready = readyByNamespace.getOrDefault(namespace, List.of());
             // Names the drafts. Of the stored policies that are left over, those in force whose
             // pods no draft has are printed as they are.
             PolicyDrafts.name(ready, given, namespace).stream()
