@@ -198,8 +198,36 @@ class GuardTest {
         assertThat(bind(state, state.view(), "db-0", second)).isInstanceOf(Verdict.Refused.class);
     }
 
+    @Test
+    void aMemberWhoseBindingsKeepFailingDoesNotKeepAnotherWaiting() throws IOException {
+        ClusterView view = allWait(Map.of());
+        SharedState state = new SharedState(view);
+        assertThat(bind(state, view, "db-1", 0)).isInstanceOf(Verdict.Allowed.class);
+        assertThat(bind(state, view, "db-0", 7)).isInstanceOf(Verdict.Refused.class);
+        assertThat(bind(state, view, "db-1", 10)).isInstanceOf(Verdict.Allowed.class);
+
+        assertThat(bind(state, view, "db-0", 17)).isInstanceOf(Verdict.Allowed.class);
+    }
+
+    @Test
+    void aFailedNoteLeavesTheRefusalARefusal() throws IOException {
+        ClusterView view = allWait(Map.of());
+        SharedState state =
+                new SharedState(view) {
+                    @Override
+                    public Optional<CurrentPod> touch(CurrentPod pod, String key, String value)
+                            throws IOException {
+                        throw new IOException("denied by another webhook");
+                    }
+                };
+        state.bind("db-1", "b1", bind(state, view, "db-1", 0));
+
+        assertThat(bind(state, state.view(), "db-0", 11)).isInstanceOf(Verdict.Refused.class);
+        assertThat(bind(state, state.view(), "db-0", 121)).isInstanceOf(Verdict.Allowed.class);
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"soon", "2000-01-01T00:00:00Z", "2999-01-01T00:00:00Z"})
+    @ValueSource(strings = {"soon", "2000-01-01T00:00:00Z 1f"})
     void aNeededMemberGetsTheLesserNodeThatIsChosenAgain(String oldNote) throws IOException {
         ClusterView view = allWait(Map.of(WellKnown.CHOOSE_AGAIN_SINCE, oldNote));
         SharedState state = withFirstMemberBound(view);

@@ -61,7 +61,7 @@ public final class WellKnown {
 
     /**
      * Annotation: when the guard refused a node that kube-scheduler may have chosen before another
-     * member was placed. A later choice is newer than that placement.
+     * member was placed, and a digest of where the other members were then.
      */
     public static final String CHOOSE_AGAIN_SINCE = "holdfast.dev/choose-again-since";
 
