@@ -127,7 +127,20 @@ public final class ClusterClient {
      * fabric8 would first build a tree of each event, with its managedFields, only to find the
      * kind.
      */
+    @SuppressWarnings("NullAway.Init")
     static final class PlainObject extends ValueDeserializer<Object> {
+        private ValueDeserializer<Object> metadata;
+        private ValueDeserializer<Object> tree;
+
+        /**
+         * Jackson calls it once. {@code context.readValue} would look the types up for each event.
+         */
+        @Override
+        public void resolve(DeserializationContext context) {
+            metadata = context.findRootValueDeserializer(context.constructType(ObjectMeta.class));
+            tree = context.findRootValueDeserializer(context.constructType(Object.class));
+        }
+
         @Override
         public Object deserialize(JsonParser parser, DeserializationContext context) {
             GenericKubernetesResource object = new GenericKubernetesResource();
@@ -142,10 +155,9 @@ public final class ClusterClient {
                             object.setMetadata(
                                     ObjectTree.hasManagedFields(object.getKind())
                                             ? withManagedFields(context.readTree(parser), context)
-                                            : context.readValue(parser, ObjectMeta.class));
+                                            : (ObjectMeta) metadata.deserialize(parser, context));
                     default ->
-                            object.setAdditionalProperty(
-                                    name, context.readValue(parser, Object.class));
+                            object.setAdditionalProperty(name, tree.deserialize(parser, context));
                 }
             }
             // A watch must know its end (410 Gone) from an object.

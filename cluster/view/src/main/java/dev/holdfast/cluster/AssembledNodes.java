@@ -173,7 +173,9 @@ final class AssembledNodes {
         for (ObjectId id : pulses.tick(nanos)) {
             changed.put(id, List.copyOf(said.getOrDefault(id, List.of())));
         }
-        put(changed);
+        if (!changed.isEmpty()) {
+            put(changed);
+        }
     }
 
     /**

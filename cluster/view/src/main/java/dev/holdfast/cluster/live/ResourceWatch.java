@@ -127,15 +127,14 @@ final class ResourceWatch implements FirstLists.Resource {
         return made;
     }
 
+    /** Runs in the thread that decoded the event: a hand-over costs as much as the handler. */
     private void handle(Runnable event) {
         handling.incrementAndGet();
-        Thread.startVirtualThread(() -> {
-            try {
-                event.run();
-            } finally {
-                handling.decrementAndGet();
-            }
-        });
+        try {
+            event.run();
+        } finally {
+            handling.decrementAndGet();
+        }
     }
 
     /** Whether every event that has arrived was passed on. */
