@@ -3,6 +3,7 @@ package dev.holdfast.guard;
 import static dev.holdfast.guard.GuardModelTest.ALL_RUN;
 import static dev.holdfast.guard.GuardModelTest.TWO_WAIT;
 import static dev.holdfast.guard.SharedState.NOW;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.eviction.DisruptionBudget;
@@ -224,6 +225,27 @@ class GuardTest {
 
         assertThat(bind(state, state.view(), "db-0", 11)).isInstanceOf(Verdict.Refused.class);
         assertThat(bind(state, state.view(), "db-0", 121)).isInstanceOf(Verdict.Allowed.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"soon", "2999-01-01T00:00:00Z"})
+    void aNoteWithAnImpossibleTimeIsWrittenAgain(String time) throws IOException {
+        SharedState first = withFirstMemberBound(allWait(Map.of()));
+        assertThat(bind(first, first.view(), "db-0", 11)).isInstanceOf(Verdict.Refused.class);
+        String note =
+                requireNonNull(first.view().pod("ns", "db-0"))
+                        .annotations()
+                        .getOrDefault(WellKnown.CHOOSE_AGAIN_SINCE, "");
+        assertThat(note).contains(" ");
+        SharedState state =
+                withFirstMemberBound(
+                        allWait(
+                                Map.of(
+                                        WellKnown.CHOOSE_AGAIN_SINCE,
+                                        note.replaceFirst("\\S+", time))));
+
+        assertThat(bind(state, state.view(), "db-0", 12)).isInstanceOf(Verdict.Refused.class);
+        assertThat(bind(state, state.view(), "db-0", 13)).isInstanceOf(Verdict.Allowed.class);
     }
 
     @ParameterizedTest

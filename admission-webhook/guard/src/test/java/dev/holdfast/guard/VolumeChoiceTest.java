@@ -15,6 +15,7 @@ import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.storage.AccessModes;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -262,6 +263,20 @@ class VolumeChoiceTest {
         state.put(unbound("data-db-0", "made-anew"));
 
         assertThat(ask(state, THREE, "data-db-1", new VolumeChoice.OfNode("a2"), 86_400))
+                .isInstanceOf(Verdict.Allowed.class);
+    }
+
+    @Test
+    void afterMaxWaitALesserNodeMustBeChosenTwice() throws IOException {
+        long waiting = SharedState.NOW.minus(Duration.ofDays(1)).getEpochSecond();
+        ClusterView view = three().change("db-1", pod -> pod.created = waiting).view();
+        SharedState state = new SharedState(view);
+        provision("db-0", "a1").act(state, view);
+        VolumeChoice.Target lesser = new VolumeChoice.OfNode("a2");
+
+        assertThat(ask(state, state.view(), "data-db-1", lesser, 11))
+                .isInstanceOf(Verdict.Refused.class);
+        assertThat(ask(state, state.view(), "data-db-1", lesser, 12))
                 .isInstanceOf(Verdict.Allowed.class);
     }
 
