@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Collections;
+import java.util.Set;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
@@ -13,11 +14,21 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Takes the signatures out of jars. The JVM keeps no class of a signed jar in its cache, and checks
- * each again at every start.
+ * Takes out of jars what slows every start:
+ *
+ * <ul>
+ *   <li>Signatures. The JVM keeps no class of a signed jar in its cache, and checks each again.
+ *   <li>BouncyCastle's security provider. Holdfast uses the JDK's. But the JDK and Netty create
+ *       this one if they find it, which loads 600 classes.
+ * </ul>
  */
-final class UnsignedJars {
-    private UnsignedJars() {}
+final class LeanJars {
+    private static final Set<String> PROVIDER =
+            Set.of(
+                    "META-INF/services/java.security.Provider",
+                    "org/bouncycastle/jce/provider/BouncyCastleProvider.class");
+
+    private LeanJars() {}
 
     /**
      * Replaces those of these jars that are signed. It fails for one whose content does not match
@@ -26,7 +37,7 @@ final class UnsignedJars {
     public static void main(String[] jars) throws IOException {
         for (String name : jars) {
             try (JarFile jar = new JarFile(name)) {
-                if (jar.stream().anyMatch(UnsignedJars::isSignature)) {
+                if (jar.stream().anyMatch(LeanJars::isSignature)) {
                     Path plain = Path.of(name + ".new");
                     copy(jar, plain);
                     Files.move(plain, Path.of(name), StandardCopyOption.REPLACE_EXISTING);
@@ -42,7 +53,7 @@ final class UnsignedJars {
     private static void copy(JarFile jar, Path to) throws IOException {
         try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(to))) {
             for (JarEntry entry : Collections.list(jar.entries())) {
-                if (isSignature(entry)) {
+                if (isSignature(entry) || PROVIDER.contains(entry.getName())) {
                     continue;
                 }
                 ZipEntry copy = new ZipEntry(entry.getName());

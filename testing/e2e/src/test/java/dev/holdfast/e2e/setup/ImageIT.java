@@ -148,6 +148,13 @@ final class ImageIT {
     }
 
     @Test
+    void loadsNoSecurityProviderOfBouncyCastle() throws IOException {
+        assertThat(run(image, "serve").classesFromArchive())
+                .contains("org.bouncycastle.cert.X509v3CertificateBuilder")
+                .noneMatch(name -> name.startsWith("org.bouncycastle.jcajce.provider.symmetric."));
+    }
+
+    @Test
     void theCollectorOfTheChartStartsWithTheseClassesToo() throws IOException {
         String options = Files.readString(ROOT.resolve("manifests/chart/files/g1.jvm"));
 
@@ -239,9 +246,15 @@ final class ImageIT {
      * What a start showed.
      *
      * @param log what it logged until it was warm
-     * @param ownClassesFromArchive the names of our classes that came from the archive
+     * @param classesFromArchive the names of the classes that came from the archive
      */
-    private record Start(String log, List<String> ownClassesFromArchive) {}
+    private record Start(String log, List<String> classesFromArchive) {
+        List<String> ownClassesFromArchive() {
+            return classesFromArchive.stream()
+                    .filter(name -> name.startsWith("dev.holdfast."))
+                    .toList();
+        }
+    }
 
     /** Starts a command, and ends it once it has said enough: when it listens, or is trained. */
     private static Start run(Path image, String... command) throws IOException {
@@ -283,8 +296,7 @@ final class ImageIT {
             }
             try (Stream<String> lines = Files.lines(classes)) {
                 List<String> shared =
-                        lines.filter(line -> line.contains(" dev.holdfast."))
-                                .filter(line -> line.contains("source: shared objects file"))
+                        lines.filter(line -> line.contains("source: shared objects file"))
                                 .map(line -> line.replaceFirst(".* (\\S+) source: .*", "$1"))
                                 .toList();
                 return new Start(Files.readString(log), shared);
