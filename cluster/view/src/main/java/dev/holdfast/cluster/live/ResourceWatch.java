@@ -127,14 +127,18 @@ final class ResourceWatch implements FirstLists.Resource {
         return made;
     }
 
-    /** Runs in the thread that decoded the event: a hand-over costs as much as the handler. */
+    /**
+     * Not in the calling thread, because the informer clears the interrupt of a handler's thread.
+     */
     private void handle(Runnable event) {
         handling.incrementAndGet();
-        try {
-            event.run();
-        } finally {
-            handling.decrementAndGet();
-        }
+        Thread.startVirtualThread(() -> {
+            try {
+                event.run();
+            } finally {
+                handling.decrementAndGet();
+            }
+        });
     }
 
     /** Whether every event that has arrived was passed on. */

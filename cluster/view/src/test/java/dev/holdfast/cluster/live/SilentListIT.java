@@ -20,15 +20,8 @@ final class SilentListIT {
     @Test
     void aListOfWhichNothingComesDoesNotKeepOthersFromBeingBegun() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-                KubernetesClient client =
-                        ClusterClient.of(
-                                new ConfigBuilder()
-                                        .withMasterUrl("http://127.0.0.1:" + silent.getLocalPort())
-                                        .build())) {
-            ObjectReader reader = new ObjectReader(new StorageReader(List.of()));
-            ResourceWatch source =
-                    new ResourceWatch(
-                            client, ListRequest.of(Kinds.POD, "team"), reader::read, _ -> {});
+                KubernetesClient client = clientOf(silent)) {
+            ResourceWatch source = watchOfPods(client);
             source.start();
             assertThat(source.isListing()).isTrue();
 
@@ -41,5 +34,32 @@ final class SilentListIT {
             assertThat(source.isListed()).isFalse();
             source.stop();
         }
+    }
+
+    /** The view's thread starts watches, and an interrupt is what ends that thread. */
+    @Test
+    void theStartOfAWatchKeepsAnInterrupt() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                KubernetesClient client = clientOf(silent)) {
+            ResourceWatch source = watchOfPods(client);
+
+            Thread.currentThread().interrupt();
+            source.start();
+
+            assertThat(Thread.interrupted()).isTrue();
+            source.stop();
+        }
+    }
+
+    private static KubernetesClient clientOf(ServerSocket server) {
+        return ClusterClient.of(
+                new ConfigBuilder()
+                        .withMasterUrl("http://127.0.0.1:" + server.getLocalPort())
+                        .build());
+    }
+
+    private static ResourceWatch watchOfPods(KubernetesClient client) {
+        ObjectReader reader = new ObjectReader(new StorageReader(List.of()));
+        return new ResourceWatch(client, ListRequest.of(Kinds.POD, "team"), reader::read, _ -> {});
     }
 }
