@@ -654,6 +654,13 @@ class ClusterSchedulerKT {
         } catch (ControlPlaneException e) {
             throw new AssertionError("status says " + last.get(), e);
         }
+        if (reason.equals("Asks")) {
+            // An instance reads the result every two seconds, and marks no Preferred pod until
+            // then.
+            cluster.await(
+                    () -> holdfast.metric("holdfast_scheduler_missing") == 0,
+                    "both instances know");
+        }
         return tree(last.get());
     }
 
