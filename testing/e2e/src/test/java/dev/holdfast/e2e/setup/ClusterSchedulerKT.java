@@ -655,8 +655,7 @@ class ClusterSchedulerKT {
             throw new AssertionError("status says " + last.get(), e);
         }
         if (reason.equals("Asks")) {
-            // An instance reads the result every two seconds, and marks no Preferred pod until
-            // then.
+            // Preferred pods start unmarked until the instances have read the result.
             cluster.await(
                     () -> holdfast.metric("holdfast_scheduler_missing") == 0,
                     "both instances know");
