@@ -45,7 +45,13 @@ public final class YamlReader {
     private static final int PUNCTUATION = 4;
 
     private static final String TAG = "tag:yaml.org,2002:";
-    private static final Set<String> TYPED = Set.of(TAG + "bool", TAG + "int", TAG + "float");
+
+    /**
+     * The tags that mean what the bare word means. yq and Go write each merge key as {@code !!merge
+     * <<}.
+     */
+    private static final Set<String> TYPED =
+            Set.of(TAG + "bool", TAG + "int", TAG + "float", TAG + "merge");
 
     private static final LoadSettings SETTINGS =
             LoadSettings.builder()

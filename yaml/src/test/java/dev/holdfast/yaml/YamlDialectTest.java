@@ -42,6 +42,13 @@ final class YamlDialectTest {
     }
 
     @ParameterizedTest
+    @EnumSource
+    void aMergeKeyMayHaveItsTag(YamlDialect dialect) throws IOException {
+        assertThat(read(dialect, "a: &a {b: x}\nc:\n  !!merge <<: *a\nd: {!!str <<: z}\n"))
+                .hasToString("{a={b=x}, c={b=x}, d={<<=z}}");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16BE", "UTF-16LE"})
     void aByteOrderMarkTellsTheEncoding(String charset) throws IOException {
         assertThat(read(YamlDialect.SETTINGS, "\uFEFFa: \u00e9", Charset.forName(charset)))
