@@ -38,10 +38,10 @@ groups:
       runbook: docs/alerts/HoldfastEvictionsRefused.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastEvictionsRefused"
   - alert: HoldfastDataUnavailable
-    # A new database that still starts has never been available.
+    # A new database that still starts has only failed so far. A healthy RabbitMQ is unknown, so that counts as started, too.
     expr: |
       sum by (policy, role, what) (rate(holdfast_service_level_seconds_total{what=~"read|write", result="fail"}[5m])) > 0.5
-        and on (policy, role, what) holdfast:availability:ratio_30d > 0
+        and on (policy, role, what) holdfast:started_seconds:sum30d > 0
     labels:
       severity: critical
       namespace: '{{ reReplaceAll "/.*" "" $labels.policy }}'
@@ -287,6 +287,10 @@ groups:
   rules:
   - record: holdfast:service_level_seconds:increase4m
     expr: sum by (policy, role, what, result) (increase(holdfast_service_level_seconds_total[4m]))
+  - record: holdfast:started_seconds:sum30d
+    expr: |
+      sum by (policy, role, what) (sum_over_time(holdfast:service_level_seconds:increase4m{what=~"read|write", result!="fail"}[30d]))
+        and on (policy, role, what) holdfast_service_level_seconds_total
   - record: holdfast:availability:ratio_30d
     expr: |
       sum by (policy, role, what) (sum_over_time(holdfast:service_level_seconds:increase4m{result="hold"}[30d]))

@@ -150,6 +150,23 @@ tests:
         summary: "shop/pg: some data has been unavailable for writes for more than half of the last five minutes."
         runbook: docs/alerts/HoldfastDataUnavailable.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastDataUnavailable
+- name: a database that stops fires although it was only ever unknown
+  interval: 1m
+  input_series:
+  - series: 'holdfast_service_level_seconds_total{policy="shop/rabbit", role="servers", what="write", result="unknown", instance="a", namespace="holdfast"}'
+    values: 0+60x10 600x10
+  - series: 'holdfast_service_level_seconds_total{policy="shop/rabbit", role="servers", what="write", result="fail", instance="a", namespace="holdfast"}'
+    values: 0x10 60+60x10
+  alert_rule_test:
+  - {eval_time: 10m, alertname: HoldfastDataUnavailable, exp_alerts: []}
+  - eval_time: 15m
+    alertname: HoldfastDataUnavailable
+    exp_alerts:
+    - exp_labels: {severity: critical, namespace: shop, database: rabbit, policy: shop/rabbit, role: servers, what: write}
+      exp_annotations:
+        summary: "shop/rabbit: some data has been unavailable for writes for more than half of the last five minutes."
+        runbook: docs/alerts/HoldfastDataUnavailable.md
+        runbook_url: http://localhost:9445/runbook?alert=HoldfastDataUnavailable
 - name: an unknown database has one alert, also if its policy cannot be read
   interval: 1m
   input_series:
