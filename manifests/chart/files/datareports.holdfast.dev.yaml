@@ -115,7 +115,7 @@ spec:
                       description: "Whether the member fails to respond. It then counts as behind, and has no vote. Default `false`."
                       type: boolean
                     leader:
-                      description: Whether the member is the primary or the elected leader. Default `false`.
+                      description: "Whether the member is the primary or the elected leader. If the database has leaders, a group without one lets no data be destroyed. Default `false`."
                       type: boolean
                     votes:
                       description: The member's votes. A member with 0 votes also serves no reads or writes. Default 1.

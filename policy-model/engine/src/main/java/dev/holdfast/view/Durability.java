@@ -1,5 +1,6 @@
 package dev.holdfast.view;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -14,8 +15,10 @@ import java.util.Set;
  * @param primary whether this member takes the writes
  * @param rolesWithoutWrites the roles whose quorums say nothing about writes, such as the role of
  *     the members that can be elected
- * @param hasPreset whether a preset describes the member, and so knows where it keeps its data
+ * @param hasLeader whether one member of each replica group takes the writes, whoever that is now
  * @param afterRestart why the member is down after a restart until a person acts, as a clause
+ * @param dataDirectories where the software keeps its data in a container
+ * @param afterEmptying what a person must do for a member that starts on an empty disk
  */
 public record Durability(
         boolean resyncs,
@@ -25,8 +28,10 @@ public record Durability(
         boolean primary,
         Set<String> rolesWithoutWrites,
         Query query,
-        boolean hasPreset,
-        Optional<String> afterRestart) {
+        boolean hasLeader,
+        Optional<String> afterRestart,
+        List<String> dataDirectories,
+        Optional<String> afterEmptying) {
     /** The facts about software that no preset knows. */
     public static final Durability UNKNOWN =
             new Durability(
@@ -38,6 +43,8 @@ public record Durability(
                     Set.of(),
                     Query.UNSUPPORTED,
                     false,
+                    Optional.empty(),
+                    List.of(),
                     Optional.empty());
 
     /** Which members have a write when the database acknowledges it. */
@@ -68,6 +75,7 @@ public record Durability(
 
     public Durability {
         rolesWithoutWrites = Set.copyOf(rolesWithoutWrites);
+        dataDirectories = List.copyOf(dataDirectories);
     }
 
     /** Returns the facts about a member. */

@@ -25,15 +25,25 @@ import org.jspecify.annotations.Nullable;
 public final class ReportState {
     private static final Pattern NEEDS_REPAIRS = Pattern.compile("(?i)cassandra|scylla");
 
+    private static final Pattern HAS_LEADER =
+            Pattern.compile(
+                    "(?i)postgres|patroni|cloudnative-pg|mongo|etcd|redis|valkey|zookeeper");
+
     private final DataReport report;
     private final Instant observed;
     private final Optional<Instant> failingUntil;
     private final Optional<Problem> error;
+    private final Optional<String> leaderlessGroup;
     private final List<Group> groups;
     private final Map<String, Member> members = new HashMap<>();
     private final Map<String, List<Group>> groupsByPod = new HashMap<>();
 
     public ReportState(DataReport report) {
+        this(report, Optional.empty());
+    }
+
+    private ReportState(DataReport report, Optional<String> leaderlessGroup) {
+        this.leaderlessGroup = leaderlessGroup;
         ReportCheck check = new ReportCheck(report.spec());
         this.report = report;
         this.observed = report.spec().observed().orElse(Instant.EPOCH);
@@ -57,6 +67,24 @@ public final class ReportState {
     /** Returns the report as it is stored. */
     public DataReport report() {
         return report;
+    }
+
+    /**
+     * Returns this report for a question about data that goes, if a group has no leader to compare
+     * its members with. Like a stale report, it can then refuse, but not allow.
+     */
+    public ReportState withoutLeaderOf(Group group) {
+        return new ReportState(report, Optional.of(group.name()));
+    }
+
+    /** Whether this is the result of {@link #withoutLeaderOf}. */
+    public boolean lacksLeader() {
+        return leaderlessGroup.isPresent();
+    }
+
+    /** Whether a database product, or that of a reporter, has one member that takes the writes. */
+    public static boolean hasLeader(String product) {
+        return HAS_LEADER.matcher(product).find();
     }
 
     /** When the database was asked. */
@@ -164,7 +192,11 @@ public final class ReportState {
 
     /** Whether the report is valid and recent enough for a yes to rest on it. */
     public boolean isFresh(Instant now) {
-        return error.isEmpty() && report.spec().failure().isEmpty() && !isOld(now) && !isAhead(now);
+        return error.isEmpty()
+                && leaderlessGroup.isEmpty()
+                && report.spec().failure().isEmpty()
+                && !isOld(now)
+                && !isAhead(now);
     }
 
     /**
@@ -206,6 +238,10 @@ public final class ReportState {
         if (error.isPresent()) {
             return " has an error: " + error.get();
         }
+        if (leaderlessGroup.isPresent()) {
+            return " names no running leader of %s, so it does not show who has the newest writes"
+                    .formatted(leaderlessGroup.get());
+        }
         String says =
                 isFailing(now)
                         ? " says that the database is failing: "
@@ -220,7 +256,9 @@ public final class ReportState {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof ReportState state && report.equals(state.report);
+        return other instanceof ReportState state
+                && report.equals(state.report)
+                && leaderlessGroup.equals(state.leaderlessGroup);
     }
 
     @Override

@@ -4,6 +4,7 @@ import static dev.holdfast.testkit.Answers.NOW;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.eviction.members.Rebuild;
 import dev.holdfast.eviction.storage.JointDrain;
 import dev.holdfast.eviction.storage.ReplacedCopy;
@@ -28,6 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
@@ -102,7 +104,9 @@ final class ProvingMembersTest extends SixNodes {
                 primary,
                 Set.of(),
                 query,
-                true,
+                false,
+                Optional.empty(),
+                List.of(),
                 Optional.empty());
     }
 
@@ -134,6 +138,45 @@ final class ProvingMembersTest extends SixNodes {
                  members: [{pod: db-0, uid: db-0, current: true}, {pod: db-1, uid: db-1, current: true}, {pod: db-2, uid: db-2, current: true}]}
                 """
                         .formatted(NOW, more));
+    }
+
+    /** The database replicates asynchronously, and nothing but a report names its primary. */
+    private void reportStandbys(String database, String db0, String standby) {
+        cluster.enforce("replication: {factor: 3}, quorum: {read: One, write: One}");
+        cluster.report(
+                "r",
+                """
+                {observedAt: '%1$s', database: %2$s, groups: [{name: all, members: [db-0, db-1, db-2], read: 1, write: 1}],
+                 members: [{pod: db-0, uid: db-0, %3$s}, {pod: db-1, uid: db-1, %4$s}, {pod: db-2, uid: db-2, %4$s}]}
+                """
+                        .formatted(NOW, database, db0, standby));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PostgreSQL, current: true", "Other, 'current: true, electable: false'"})
+    void aReportWithoutALeaderProvesNoDisk(String database, String standby) {
+        cluster.change("db-0", pod -> pod.ready = false);
+        reportStandbys(database, "current: false, silent: true, electable: false", standby);
+
+        assertRefused("names no running leader of all");
+        assertThat(Eviction.of(cluster.view(), cluster.pod("db-0"), NOW).allowed()).isTrue();
+    }
+
+    @Test
+    void aReportProvesNothingOnceItsLeaderIsDown() {
+        reportStandbys("PostgreSQL", "current: true, leader: true", "current: true");
+        assertProvenBy("ns/db-1", "ns/db-2");
+
+        cluster.change("db-0", pod -> pod.ready = false);
+        assertRefused("the only copy of the newest writes");
+    }
+
+    @Test
+    void aReportWithoutALeaderHoldsUpNoEvictionThatKeepsTheDisk() {
+        reportStandbys("PostgreSQL", "current: true", "current: true");
+
+        assertRefused("names no running leader of all");
+        assertThat(Eviction.of(cluster.view(), cluster.pod("db-0"), NOW).allowed()).isTrue();
     }
 
     @Test

@@ -28,7 +28,9 @@ public record Member(
                         "Whether the member fails to respond. It then counts as behind, and has no"
                                 + " vote. Default `false`.")
                 Optional<Boolean> silent,
-        @Doc("Whether the member is the primary or the elected leader. Default `false`.")
+        @Doc(
+                        "Whether the member is the primary or the elected leader. If the database has"
+                                + " leaders, a group without one lets no data be destroyed. Default `false`.")
                 Optional<Boolean> leader,
         @Doc("The member's votes. A member with 0 votes also serves no reads or writes. Default 1.")
                 @Schema.Range(min = 0, max = 1000)

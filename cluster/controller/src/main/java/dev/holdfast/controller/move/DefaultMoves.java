@@ -92,7 +92,9 @@ final class DefaultMoves {
                                         "its emptyDir would be deleted, and no preset says that its data is in a PVC")
                                 .filter(_ ->
                                         pod.needs().emptyDir()
-                                                && !Durability.of(view, pod).hasPreset()),
+                                                && Durability.of(view, pod)
+                                                        .dataDirectories()
+                                                        .isEmpty()),
                         Stream.of("its Deployment was not read, and may opt out")
                                 .filter(_ ->
                                         pod.deployment().isPresent()

@@ -67,7 +67,9 @@ final class DefaultMovesTest {
                                                         isPrimary.apply(pod.name()),
                                                         Set.of(),
                                                         Durability.Query.UNSUPPORTED,
-                                                        true,
+                                                        false,
+                                                        Optional.empty(),
+                                                        List.of("/data"),
                                                         Optional.empty())));
         story.put(
                 new Change.FactsPut(

@@ -25,6 +25,7 @@ record PresetDurability(Preset preset, ExpressionNames member) {
      */
     Durability with(Optional<String> reporter) {
         Preset.Writes writes = preset.writes().orElse(Preset.Writes.BY_ROLES);
+        Optional<String> queriedBy = reporter.or(this::ownReporter);
         boolean resyncs = preset.unfilled().filter(this::isFalse).isPresent();
         return new Durability(
                 resyncs,
@@ -39,17 +40,28 @@ record PresetDurability(Preset preset, ExpressionNames member) {
                         .filter(this::isTrue)
                         .isPresent(),
                 Set.copyOf(writes.ignoredRoles()),
-                query(
-                        reporter.or(() ->
-                                preset.report()
-                                        .filter(this::mayApply)
-                                        .map(ReportSection::reporter))),
-                true,
+                query(queriedBy),
+                hasLeader(writes) || queriedBy.filter(ReportState::hasLeader).isPresent(),
                 preset.down().stream()
                         .filter(sign ->
                                 sign.afterRestart().filter(when -> !isFalse(when)).isPresent())
                         .map(Preset.Down::because)
-                        .findFirst());
+                        .findFirst(),
+                preset.dataDirectories(),
+                preset.afterEmptying());
+    }
+
+    private Optional<String> ownReporter() {
+        return preset.report().filter(this::mayApply).map(ReportSection::reporter);
+    }
+
+    private boolean hasLeader(Preset.Writes writes) {
+        return writes.primary().isPresent()
+                || kindOf(writes) == Durability.Writes.ASYNCHRONOUS
+                || preset.promotion()
+                        .filter(it -> it.when().filter(this::isFalse).isEmpty())
+                        .isPresent()
+                || ReportState.hasLeader(preset.database());
     }
 
     /**
@@ -65,8 +77,10 @@ record PresetDurability(Preset preset, ExpressionNames member) {
                 none.primary(),
                 none.rolesWithoutWrites(),
                 query(Optional.of(reporter)),
-                false,
-                none.afterRestart());
+                ReportState.hasLeader(reporter),
+                none.afterRestart(),
+                none.dataDirectories(),
+                none.afterEmptying());
     }
 
     /** A condition with values that only a query reads is unknown here. */

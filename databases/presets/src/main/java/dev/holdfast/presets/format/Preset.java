@@ -35,6 +35,8 @@ import java.util.stream.Stream;
  * @param retention for each pod, how long the database keeps data: a text such as {@code 10d}, or a
  *     number of days
  * @param writes where the database's data is when it has acknowledged a write
+ * @param dataDirectories where the software keeps its data in a container
+ * @param afterEmptying for people: the step that a member needs when it starts on an empty disk
  * @param scratch a regular expression for the paths or volume names of hostPaths that hold no data,
  *     such as logs
  * @param down members that are Ready and do not serve
@@ -62,6 +64,8 @@ public record Preset(
         Optional<Expression> unfilled,
         Optional<Expression> retention,
         Optional<Writes> writes,
+        List<String> dataDirectories,
+        Optional<String> afterEmptying,
         Optional<Pattern> scratch,
         List<Down> down,
         Optional<Out> out,
@@ -77,6 +81,7 @@ public record Preset(
         resources = Map.copyOf(resources);
         values = List.copyOf(values);
         roles = List.copyOf(roles);
+        dataDirectories = List.copyOf(dataDirectories);
         down = List.copyOf(down);
         doubts = List.copyOf(doubts);
         needs = List.copyOf(needs);
@@ -351,6 +356,8 @@ public record Preset(
                 unfilled,
                 retention,
                 writes,
+                dataDirectories,
+                afterEmptying,
                 scratch,
                 down,
                 out,

@@ -307,7 +307,14 @@ public final class Eviction {
      */
     public static EvictionAnswer withReplacedNodes(
             ClusterView view, Collection<PodState> pods, Instant now, Predicate<String> replaced) {
-        return together(view, pods, now, Comeback.AFTER_EVICTION, Optional.of(replaced));
+        List<PodState> emptied =
+                pods.stream().filter(pod -> MemberDisks.lieOn(view, pod, replaced)).toList();
+        return together(
+                LeaderlessReports.distrustedIn(view, emptied, now),
+                pods,
+                now,
+                Comeback.AFTER_EVICTION,
+                Optional.of(replaced));
     }
 
     /** Whether these pods may go together and never come back, as in a scale-down. */

@@ -93,7 +93,10 @@ record GroupRemedies(GroupState state) {
     Optional<Remedy> ofStaleReport() {
         Instant now = state.context().view().time();
         return state.reported()
-                .filter(group -> !group.report().isFresh(now) && !group.report().isFailing(now))
+                .filter(group ->
+                        !group.report().isFresh(now)
+                                && !group.report().isFailing(now)
+                                && !group.report().lacksLeader())
                 .map(group -> {
                     DataReport report = group.report().report();
                     return new Remedy.WaitForReport(

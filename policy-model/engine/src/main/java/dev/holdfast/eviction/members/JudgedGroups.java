@@ -51,13 +51,17 @@ final class JudgedGroups {
         this.judge = judge;
     }
 
-    /** Judges all groups of a member in all its roles. Returns false if no policy covers it. */
+    /**
+     * Judges all groups of a member whose data goes, in all its roles. Returns false if no policy
+     * covers it.
+     */
     static boolean ofMember(
-            ClusterView view,
+            ClusterView cluster,
             PodState pod,
             Instant now,
             EvictionFindings findings,
             Consumer<GroupState> judge) {
+        ClusterView view = LeaderlessReports.distrustedIn(cluster, List.of(pod), now);
         boolean covered = false;
         for (PolicyMembers policy : view.policiesOf(pod)) {
             for (int role : policy.rolesOf(pod)) {

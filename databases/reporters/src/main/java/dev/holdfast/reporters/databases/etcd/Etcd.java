@@ -210,7 +210,7 @@ public final class Etcd implements Reporter {
         } else if (lag > 0) {
             member.behind("is %d entries of the log behind".formatted(lag));
         } else if (first.leader().equals(EtcdGateway.NONE)) {
-            member.current().unelectable("has no leader");
+            member.behind("has no leader").unelectable("has no leader");
         } else if (status.leads()) {
             member.current().leader();
         } else {

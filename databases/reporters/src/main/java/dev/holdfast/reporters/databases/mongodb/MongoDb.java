@@ -264,7 +264,7 @@ public final class MongoDb implements Reporter {
             long leader = requireNonNull(set.members.get(set.primary.get())).position();
             lag = Optional.of(new Lag(leader, hello.position()));
         } else {
-            member.current();
+            member.behind("has no primary to follow");
         }
         if (!seat.votes()) {
             member.votes(0).unelectable("has no vote");

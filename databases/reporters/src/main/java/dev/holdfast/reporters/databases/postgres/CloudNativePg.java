@@ -61,8 +61,8 @@ public final class CloudNativePg implements Reporter {
         Optional<Pod> found = primary(database, running);
         if (found.isEmpty()) {
             group.because("it has no primary");
-            database.pods().forEach(it -> seen.member(it).unelectable("has no primary to follow"));
-            running.keySet().forEach(pod -> seen.member(pod).current());
+            database.pods().forEach(it -> seen.member(it).unelectable(Wal.NO_PRIMARY));
+            running.keySet().forEach(pod -> seen.member(pod).behind(Wal.NO_PRIMARY));
             return;
         }
         Pod primary = found.get();

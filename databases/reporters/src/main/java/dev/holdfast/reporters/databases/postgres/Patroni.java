@@ -151,7 +151,10 @@ public final class Patroni implements Reporter {
             writes(primary, standbys, config);
         }
 
-        /** Nothing is served, and nothing says that a standby will be promoted. */
+        /**
+         * Nothing is served, and nothing says that a standby has the last writes or will be
+         * promoted.
+         */
         private void withoutPrimary() throws IOException {
             Optional<Pod> witness = pods.stream().filter(running::containsKey).findFirst();
             if (witness.isPresent()) {
@@ -162,9 +165,9 @@ public final class Patroni implements Reporter {
             }
             group.because("it has no primary");
             for (Pod pod : pods) {
-                seen.member(pod).unelectable("has no primary to follow");
+                seen.member(pod).unelectable(Wal.NO_PRIMARY);
                 if (running.containsKey(pod)) {
-                    seen.member(pod).current();
+                    seen.member(pod).behind(Wal.NO_PRIMARY);
                 }
             }
         }

@@ -18,6 +18,8 @@ import java.util.regex.Pattern;
 final class Wal {
     private static final Pattern LSN = Pattern.compile("([0-9A-F]{1,7})/([0-9A-F]{1,8})");
 
+    static final String NO_PRIMARY = "has no primary to follow";
+
     static final String ASYNCHRONOUS =
             "Replication is asynchronous, so a failover can lose the last acknowledged writes.";
 

@@ -139,10 +139,10 @@ final class EtcdTest {
     }
 
     @Test
-    void withoutALeaderNothingWorksAndTheDataIsThere() {
+    void withoutALeaderNothingWorksAndNoMemberIsCurrent() {
         replies.propertyNames().forEach(pod -> status(pod).remove("leader"));
 
-        assertThat(ask().report().members()).allMatch(Member::current).noneMatch(Member::mayLead);
+        assertThat(ask().report().members()).noneMatch(Member::current).noneMatch(Member::mayLead);
         assertThat(ask().without("c").reads()).isEqualTo(FAIL);
     }
 

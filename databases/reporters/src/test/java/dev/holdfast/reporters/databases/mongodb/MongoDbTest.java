@@ -46,6 +46,13 @@ final class MongoDbTest {
     }
 
     @Test
+    void noSecondaryIsCurrentWithoutAPrimaryToCompareItWith() {
+        replies.set("/rs-0", "'ismaster': false, 'isWritablePrimary': false, 'secondary': true");
+
+        assertThat(report(3).members()).hasSize(3).noneMatch(Member::current);
+    }
+
+    @Test
     void aVoterWithoutAPodIsNamed() {
         assertThat(report(2).groups().getFirst().withoutPod()).containsExactly("127.0.0.12:27017");
     }

@@ -56,6 +56,13 @@ final class CloudNativePgTest {
     }
 
     @Test
+    void noStandbyIsCurrentWithoutAPrimaryToCompareItWith() {
+        database.reply("pay-0", "/pg/status", "{}");
+
+        assertThat(report().members()).noneMatch(Member::current);
+    }
+
+    @Test
     void twoPrimariesAreAFailure() {
         database.reply("pay-2", "/pg/status", PRIMARY);
 

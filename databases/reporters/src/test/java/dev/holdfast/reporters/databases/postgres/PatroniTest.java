@@ -79,6 +79,11 @@ final class PatroniTest {
     }
 
     @Test
+    void noStandbyIsCurrentWithoutAPrimaryToCompareItWith() {
+        assertThat(report("pay-0").members()).noneMatch(Member::current);
+    }
+
+    @Test
     void aStandbyClusterSaysThatItsSourceIsUnseen() {
         replies.set("/pay-0", "'role': 'standby_leader'")
                 .set("/cluster/members/0", "'role': 'standby_leader'");
