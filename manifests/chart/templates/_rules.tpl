@@ -32,6 +32,7 @@
 
 {{- define "holdfast.presetRules" }}
 - {apiGroups: [apps], resources: [deployments], verbs: [list, watch]}
+- {apiGroups: [batch], resources: [cronjobs], verbs: [list, watch]}
 - {apiGroups: [acid.zalan.do], resources: [postgresqls], verbs: [list, watch]}
 - {apiGroups: [apps.foundationdb.org], resources: [foundationdbclusters], verbs: [list, watch]}
 - {apiGroups: [ceph.rook.io], resources: [cephblockpools, cephclusters, cephfilesystems, cephobjectstores, cephobjectzones], verbs: [list, watch]}

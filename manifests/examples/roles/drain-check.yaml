@@ -6,6 +6,7 @@ metadata: {name: holdfast-drain-check}
 rules:
 - {apiGroups: [""], resources: [nodes, pods, persistentvolumes, persistentvolumeclaims], verbs: [list]}
 - {apiGroups: [apps], resources: [statefulsets, deployments], verbs: [list]}
+- {apiGroups: [batch], resources: [cronjobs], verbs: [list]}
 - {apiGroups: [storage.k8s.io], resources: [storageclasses, csinodes, csidrivers], verbs: [list]}
 - {apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [list]}
 - {apiGroups: [holdfast.dev], resources: [dataplacementpolicies, datareports], verbs: [list]}

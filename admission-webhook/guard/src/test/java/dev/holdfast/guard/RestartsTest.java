@@ -8,11 +8,11 @@ import dev.holdfast.eviction.scaledown.OperatorKind;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
-import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.pod.HostPathVolume;
+import dev.holdfast.view.pod.PodMounts;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -166,7 +166,7 @@ class RestartsTest {
     }
 
     @Test
-    void theStrategyRecreateLeavesNoLastHostPathOnACordonedNode() throws IOException {
+    void theStrategyRecreateLeavesNoLastHostPathUnlessThePodsArePinned() throws IOException {
         List<HostPathVolume> paths =
                 List.of(new HostPathVolume("/srv/db", "data", true, List.of()));
         for (String name : List.of("db-0", "db-1", "db-2")) {
@@ -183,7 +183,7 @@ class RestartsTest {
                                         List.of(),
                                         paths,
                                         false,
-                                        false,
+                                        PodMounts.NONE,
                                         pod.needs.priority(),
                                         List.of(),
                                         Set.of(),
@@ -192,11 +192,14 @@ class RestartsTest {
         }
         owners.recreatesTo = Optional.of("new");
         assertThat(deleteAsController(restarts(_ -> {}), "db-0"))
-                .isInstanceOf(Verdict.Allowed.class);
-
-        cluster.change(NodeState::cordoned, "a1", "b1", "c1");
-        assertThat(deleteAsController(restarts(_ -> {}), "db-0"))
                 .isInstanceOf(Verdict.Refused.class);
+
+        for (String name : List.of("db-0", "db-1", "db-2")) {
+            PodState pinned = cluster.pod(name).pinnedTo(cluster.pod(name).node().orElseThrow());
+            cluster.change(name, pod -> pod.constraints = pinned.constraints());
+        }
+        assertThat(deleteAsController(restarts(_ -> {}), "db-0"))
+                .isInstanceOf(Verdict.Allowed.class);
     }
 
     @Test
@@ -274,7 +277,8 @@ class RestartsTest {
                         Optional.empty(),
                         false,
                         Optional.of("CassandraDatacenter"),
-                        true));
+                        true,
+                        0));
 
         assertThat(refused())
                 .containsExactly(

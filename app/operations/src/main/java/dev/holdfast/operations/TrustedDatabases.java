@@ -1,6 +1,7 @@
 package dev.holdfast.operations;
 
 import dev.holdfast.dryrun.Questions;
+import dev.holdfast.eviction.storage.NodeHostPaths;
 import dev.holdfast.policy.document.Printable;
 import dev.holdfast.presets.facts.DrainConsent;
 import dev.holdfast.view.ClusterView;
@@ -76,6 +77,7 @@ public final class TrustedDatabases {
             cluster.databases()
                     .view()
                     .forEachPolicy(policy -> DrainConsent.namesOf(policy).forEach(idle::remove));
+            NodeHostPaths.names(cluster.databases().view()).forEach(idle::remove);
         }
         for (String name : idle) {
             err.println(

@@ -5,6 +5,7 @@ budgets:
   off: annotate the CassandraDatacenter with cassandra.datastax.com/disable-pdb-creation=true, and delete the PDB
 # Only Ready pods become seeds, so an empty one must stream first (cass-operator, reconcile_racks.go; cassandra, topo_changes.adoc).
 unfilled: 'false'
+dataDirectories: [/var/lib/cassandra]
 roles:
 - assumed: 3 copies of all data, read and written at QUORUM. If a keyspace has another number, set factor. All keyspaces use NetworkTopologyStrategy.
   role:

@@ -37,6 +37,7 @@ budgets:
   - {name: '.+-es-default(-.+)?', when: health is not 'green', needs: [Recovery]}
 # The master has missing replicas built again (Elasticsearch, docs: Delaying allocation when a node leaves).
 unfilled: 'false'
+dataDirectories: [/usr/share/elasticsearch/data]
 writes: {ignoredRoles: [electable]}
 roles:
 - assumed: A majority of the master-eligible nodes elects the master.

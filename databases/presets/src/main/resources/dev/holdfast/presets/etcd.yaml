@@ -5,6 +5,10 @@ selector:
   matchLabels: {app.kubernetes.io/name: etcd}
 # An empty member is added anew (Bitnami, libetcd.sh), or else it fails to start (etcd, server/etcdserver/bootstrap.go).
 unfilled: 'false'
+afterEmptying: >-
+  etcd does not start a known member on an empty disk. Unless the start script does this, as Bitnami's does: remove the member with etcdctl member remove,
+  add it again with etcdctl member add, and let it start with --initial-cluster-state=existing.
+dataDirectories: [/bitnami/etcd/data, /var/lib/etcd, /var/run/etcd, /etcd-data]
 roles:
 - assumed: A majority elects the leader, and all members vote.
   role:

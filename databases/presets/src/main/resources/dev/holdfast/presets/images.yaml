@@ -14,3 +14,4 @@ values:
 writes: {independent: isMetricsStore is known}
 retention: keeps
 keepsData: true
+dataDirectories: [/var/lib/postgresql/data, /var/lib/mysql, /data/db, /var/lib/cassandra, /usr/share/elasticsearch/data]

@@ -46,6 +46,7 @@ values:
   from: [{env: KAFKA_CFG_PROCESS_ROLES, take: All}]
 # An empty node gets its old ids (Bitnami chart, _init_containers.tpl), and its replicas catch up (kafka, docs/design/design.md).
 unfilled: 'false'
+dataDirectories: [/bitnami/kafka/data]
 roles:
 - assumed: All controllers vote.
   members: roles matches 'controller'

@@ -39,6 +39,7 @@ budgets:
   off: raise spec.kafka.template.podDisruptionBudget.maxUnavailable of the Kafka
 # An empty disk is formatted under the old node id (strimzi, kafka_run.sh), and its replicas catch up (kafka, docs/design/design.md).
 unfilled: 'false'
+dataDirectories: [/var/lib/kafka/data]
 roles:
 - assumed: A majority of the controllers elects the leader. A node whose pod is gone is known by its PVC.
   role:

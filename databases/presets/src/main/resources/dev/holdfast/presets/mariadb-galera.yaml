@@ -7,6 +7,7 @@ match: {owner: StatefulSet}
 joins: 'true'
 # A joining member gets a full copy from a donor (MariaDB docs: Introduction to State Snapshot Transfers).
 unfilled: 'false'
+dataDirectories: [/bitnami/mariadb/data]
 roles:
 - assumed: Each member has one vote, and none is outside this release. A majority must be up.
   role:

@@ -17,6 +17,7 @@ values:
 promotion: {when: replicates is 'true' and maxscale is unknown, primary: pod is primary, operator: mariadb-operator}
 # Galera sends a full copy; replica recovery is off by default (mariadb-operator: mariadb_galera_types.go, docs/replication.md).
 unfilled: replicates is 'true'
+dataDirectories: [/var/lib/mysql]
 roles:
 - role:
     name: mariadb

@@ -16,6 +16,7 @@ report:
   password: [{env: MONGODB_ROOT_PASSWORD}, {envFile: MONGODB_ROOT_PASSWORD_FILE}]
 # An empty member looks for the primary and joins as its secondary (bitnami/charts: mongodb/templates/replicaset/scripts-configmap.yaml).
 unfilled: 'false'
+dataDirectories: [/bitnami/mongodb/data]
 writes: {ignoredRoles: [copies]}
 roles:
 - assumed: Each member has one vote. Writes wait for a majority, as the image sets it. With write concern 1, set quorum.acks.

@@ -9,6 +9,7 @@ report:
   reporter: mongodb # the operator makes no user for monitoring
 # An empty member runs an initial sync (MongoDB manual: Resync a Member of a Self-Managed Replica Set).
 unfilled: 'false'
+dataDirectories: [/data]
 writes: {asynchronous: arbiters above 0}
 roles:
 - assumed: Each StatefulSet is a replica set, with the arbiters of its name; a majority elects the primary. With an arbiter, writes wait for one member only. If they wait for a majority, add witness and quorum.acks.

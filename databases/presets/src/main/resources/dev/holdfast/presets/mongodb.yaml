@@ -58,6 +58,7 @@ report:
   password: [{secret: *users, key: MONGODB_CLUSTER_MONITOR_PASSWORD}]
 # An empty member runs an initial sync (MongoDB manual: Resync a Member of a Self-Managed Replica Set).
 unfilled: 'false'
+dataDirectories: [/data/db]
 writes: {ignoredRoles: [electable]}
 roles:
 - assumed: A majority elects the primary.

@@ -14,6 +14,7 @@ values:
 joins: component is 'secondary'
 # A primary starts empty, and without a dump a secondary replays only the remaining binary logs (Bitnami image 9.7, libmysql.sh).
 unfilled: component is 'primary' or (dump otherwise 'false') is not 'true'
+dataDirectories: [/bitnami/mysql/data, /bitnami/mariadb/data]
 writes: {primary: component is 'primary'}
 roles:
 - when: {holds: primaries above 1}

@@ -8,6 +8,7 @@ values:
 needs: [{what: MySQL Router, like: '^(mysql)?router$', same: [mysql.oracle.com/cluster], proxy: true}]
 # The operator fills a joining member from the binary log, or else by a clone (mysql-operator: innodbcluster/cluster_controller.py).
 unfilled: 'false'
+dataDirectories: [/var/lib/mysql]
 writes: {ignoredRoles: [copies]}
 roles:
 - role:

@@ -6,6 +6,7 @@ selector:
   matchExpressions: [{key: app.kubernetes.io/component, operator: In, values: [pxc, haproxy, proxysql]}]
 # A joining member gets a full copy from a donor (Percona XtraDB Cluster docs: State Snapshot Transfer).
 unfilled: 'false'
+dataDirectories: [/var/lib/mysql]
 writes: {ignoredRoles: [haproxy, proxysql]}
 roles:
 - assumed: All members hold all data, and a majority must be up.

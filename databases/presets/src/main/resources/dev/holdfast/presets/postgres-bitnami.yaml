@@ -13,6 +13,7 @@ values:
 joins: component is 'read'
 # A primary runs initdb, and a replica starts from a base backup (Bitnami image, libpostgresql.sh).
 unfilled: component is 'primary'
+dataDirectories: [/bitnami/postgresql/data]
 writes: {primary: component is 'primary'}
 roles:
 - when: {holds: primaries above 1}

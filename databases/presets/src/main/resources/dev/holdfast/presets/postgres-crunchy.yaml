@@ -62,6 +62,7 @@ pools:
 promotion: {primary: "roleLabel matches '^(master|primary)$'", failsafe: failsafe}
 # Patroni makes an empty member a new replica of the existing cluster (Patroni docs: Replica imaging and bootstrap).
 unfilled: 'false'
+dataDirectories: [/pgdata]
 roles:
 - role:
     name: postgres

@@ -9,6 +9,7 @@ values:
 needs: [{what: Pgpool, like: pgpool, same: [app.kubernetes.io/instance], proxy: true}]
 # A member that finds another primary clones it before it starts (bitnami/containers: postgresql-repmgr, librepmgr.sh).
 unfilled: 'false'
+dataDirectories: [/bitnami/postgresql/data]
 # The majority is for elections.
 writes: {asynchronous: (synchronous otherwise 0) is 0}
 roles:

@@ -47,6 +47,7 @@ report:
 promotion: {when: ownEtcd is unknown, primary: "roleLabel matches '^(master|primary)$'", failsafe: failsafe}
 # Patroni makes an empty member a new replica of the existing cluster (Patroni docs: Replica imaging and bootstrap).
 unfilled: 'false'
+dataDirectories: [/home/postgres/pgdata]
 roles:
 - role:
     name: postgres

@@ -53,6 +53,7 @@ pools:
 promotion: {primary: instanceRole is 'primary', isolationCheck: isolationCheck is 'true', operator: cloudnative-pg}
 # An instance without its claim is cloned anew from the primary (CloudNativePG docs/src/failure_modes.md).
 unfilled: 'false'
+dataDirectories: [/var/lib/postgresql/data]
 roles:
 - role:
     name: postgres

@@ -18,6 +18,7 @@ values:
   - {when: flag is unknown and size is 'none', value: "'24h'"}
 # Nothing replicates the local storage, so each replica has only what it has scraped (Prometheus docs/storage.md).
 unfilled: 'true'
+dataDirectories: [/prometheus]
 retention: keeps
 writes: {independent: 'true'}
 roles:

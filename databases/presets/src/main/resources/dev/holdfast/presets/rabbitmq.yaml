@@ -6,6 +6,7 @@ selector:
 match: {owner: StatefulSet}
 # A new name gets no queues, and since 4.1 an empty pod 0 forms its own cluster (RabbitMQ docs: cluster-formation.md).
 unfilled: 'true'
+dataDirectories: [/var/lib/rabbitmq/mnesia, /opt/bitnami/rabbitmq/.rabbitmq/mnesia, /bitnami/rabbitmq/mnesia]
 # A classic queue has one copy, and each quorum queue has its own number.
 writes: {fixedCopies: 'false'}
 roles:

@@ -6,6 +6,7 @@ selector:
 match: {owner: StatefulSet}
 # The leader sends a follower what it lacks, or a whole snapshot (zookeeper, zookeeperInternals.md).
 unfilled: 'false'
+dataDirectories: [/bitnami/zookeeper/data, /var/lib/zookeeper/data, /data]
 roles:
 - assumed: There are no other servers. A majority elects the leader.
   role:

@@ -429,9 +429,21 @@ public final class Questions {
     private PodState pod(PodName name) throws Unanswerable {
         @Nullable PodState pod = databases().view().pod(name.namespace(), name.name());
         if (pod == null) {
-            throw new Unanswerable(Cause.NOT_FOUND, "there is no pod " + name);
+            throw new Unanswerable(Cause.NOT_FOUND, "there is no pod " + name + whyNoPod(name));
         }
         return pod;
+    }
+
+    /** An OrderedReady StatefulSet creates a pod only while all earlier ones are Ready. */
+    private String whyNoPod(PodName name) {
+        ClusterView view = situation.view();
+        return view.statefulSets(name.namespace()).stream()
+                .flatMap(set -> set.awaitedBefore(view, name.name()).stream())
+                .findFirst()
+                .map(
+                        ", because its StatefulSet creates it only once %s is Ready. Repair that pod first: if it waits for the missing member, force a failover as the database's manual says"
+                                ::formatted)
+                .orElse("");
     }
 
     private void requireNodes(List<String> nodes) throws Unanswerable {

@@ -1,19 +1,17 @@
 package dev.holdfast.move;
 
+import dev.holdfast.eviction.members.DataLoss;
+import dev.holdfast.eviction.members.DataStep;
 import dev.holdfast.move.MemberGroups.Group;
 import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Replication;
-import dev.holdfast.policy.Role;
 import dev.holdfast.quorum.ReplicaGroup.Question;
-import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.GroupBuilder;
-import dev.holdfast.replica.HostData;
 import dev.holdfast.replica.ReportedGroup;
 import dev.holdfast.replica.RoleContext;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
-import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Topology;
 import java.util.List;
@@ -33,32 +31,10 @@ record MemberData(ClusterView view, PodState pod, List<Group> groups) {
     }
 
     private boolean isDeleted(Group group) {
-        @Nullable ReportedGroup reported = group.reported();
-        if (reported != null && reported.group().inMemory().orElse(false)) {
-            return true;
-        }
-        if (!HostData.of(view, pod).isEmpty()) {
-            return true;
-        }
-        Role first = group.context().firstRole(pod);
-        if (pod.claims().isEmpty()) {
-            PodNeeds needs = pod.needs();
-            return needs.storesInPod()
-                    || HostData.hasOnlyHostPaths(view, pod)
-                    || !(first.volume().isAlwaysAvailable() || othersHaveAllWrites(group));
-        }
-        List<DataVolume> data = DataVolume.of(view, first, pod);
-        // Beside a claim for the backups of all, the data may be in an emptyDir.
-        boolean named = !first.volume().claims().isEmpty();
-        return data.stream().allMatch(volume -> !named && isShared(volume, group))
-                || data.stream().anyMatch(volume -> volume.goesWith(pod));
-    }
-
-    private boolean isShared(DataVolume volume, Group group) {
-        return view.podsOf(pod.namespace(), volume.mount().claim()).stream()
-                .anyMatch(other ->
-                        !other.equals(pod.name())
-                                && group.context().members().all().get(other) != null);
+        List<DataLoss> lost = DataLoss.of(view, group.context().firstRole(pod), pod, DataStep.MOVE);
+        return lost.stream()
+                .anyMatch(data ->
+                        data.kind() != DataLoss.Kind.CONTAINER || !othersHaveAllWrites(group));
     }
 
     /** A report knows better than the labels who is a witness. */

@@ -314,6 +314,26 @@ public interface Remedy {
         }
     }
 
+    /** A StatefulSet has not yet recreated a pod, so nothing tells who else has its data. */
+    record WaitForNewPod(String pod) implements Remedy {
+        @Override
+        public String action() {
+            return "wait for the new pod " + pod;
+        }
+    }
+
+    /**
+     * A member's node is down, and the other members run without turning Ready. They may refuse to
+     * take over because they lack its last writes.
+     */
+    record ReviveMember(String member, String node, List<String> others) implements Remedy {
+        @Override
+        public String action() {
+            return "bring node %s back: %s, but may not turn Ready without %s. If its machine is gone, force a failover as the database's manual says, which loses the writes that only %3$s has"
+                    .formatted(node, subject(others, "runs", "run"), member);
+        }
+    }
+
     /** Only one node can attach the volume of a member. */
     record MoveVolume(String member) implements Remedy {
         @Override
@@ -469,6 +489,8 @@ public interface Remedy {
             case OnlyClaims left -> !left.scaledAway();
             case StorageRemedy.OpenNode none -> none.closed().containsValue(NodeClosure.UNREADY);
             case WaitForMembers _,
+                    WaitForNewPod _,
+                    ReviveMember _,
                     WaitForHealth _,
                     WaitToSettle _,
                     WaitToCatchUp _,

@@ -68,6 +68,24 @@ public interface RiskRemedy extends Remedy {
     }
 
     /**
+     * A person deletes a pod whose data nothing proves, which the guard does not prevent.
+     *
+     * @param check a clause that says what must be true
+     */
+    record DeleteChecked(String namespace, String pod, String check) implements RiskRemedy {
+        @Override
+        public String action() {
+            return "check in the database that %s, then delete the pod yourself, which gives up its data"
+                    .formatted(check);
+        }
+
+        @Override
+        public Optional<String> command() {
+            return Optional.of(Kubectl.delete(namespace, pod));
+        }
+    }
+
+    /**
      * An update with the strategy {@code Recreate} deletes all copies of some data. The date is
      * GNU's.
      */
@@ -108,9 +126,10 @@ public interface RiskRemedy extends Remedy {
     }
 
     /**
-     * Nothing shows that other members have the data of a disk, so a person must check that.
+     * Nothing shows that other members have the data of a disk, or that a hostPath which was left
+     * has none, so a person must check that.
      *
-     * @param database the key of its policy
+     * @param database the key of its policy, or {@code namespace/name} of the workload
      * @param check a clause that says what must be true
      * @param queryFailed whether a query of the database has failed, which may pass
      */
@@ -124,7 +143,7 @@ public interface RiskRemedy extends Remedy {
 
         @Override
         public String action() {
-            return "%scheck in the database that %s, then run the command again with %s"
+            return "%scheck that %s, then run the command again with %s"
                     .formatted(
                             queryFailed ? "let the query succeed; or " : "",
                             check,

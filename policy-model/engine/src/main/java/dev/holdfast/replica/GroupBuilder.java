@@ -34,6 +34,7 @@ public final class GroupBuilder {
     private final List<Unit> units = new ArrayList<>();
     private final Set<String> unknown = new TreeSet<>();
     private @Nullable QuorumNeeds needs;
+    private boolean externalLost;
     private @Nullable ReportedGroup reported;
 
     public GroupBuilder(RoleContext context, Assume assume) {
@@ -280,6 +281,12 @@ public final class GroupBuilder {
         return lacks ? context.joining().votesInFactor() : 0;
     }
 
+    /** Lets the members that the policy declares as external count as lost. */
+    public GroupBuilder withoutExternal() {
+        externalLost = true;
+        return this;
+    }
+
     /** Returns how many votes of the group belong in this cluster, and not to external members. */
     private int here() {
         return Math.max(0, size() - replication.external());
@@ -293,11 +300,14 @@ public final class GroupBuilder {
         if (reported != null) {
             return reported.build(sites.all(), units, assume);
         }
-        int external = replication.external();
+        int external = externalLost ? 0 : replication.external();
         boolean any = replication.sharing() == Replication.By.Any;
         int here = here();
         ReplicaChoice choice = any ? racks.choice(units, here) : ReplicaChoice.EVERYBODY;
-        int absent = Math.max(0, here - (any ? choice.size() : present()));
+        int absent =
+                Math.max(0, here - (any ? choice.size() : present()))
+                        + replication.external()
+                        - external;
         return new ReplicaGroup(
                         sites.all(),
                         units,

@@ -2,10 +2,15 @@ package dev.holdfast.replica;
 
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ListedFact.WorkloadWithHostPaths;
+import dev.holdfast.view.NodeAffinity;
+import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.pod.HostPathVolume;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -60,6 +65,16 @@ public final class HostData {
                 .toList();
     }
 
+    /** Returns the directories on a pod's node that it only reads, and that somebody may miss. */
+    public static List<String> onlyReadBy(ClusterView view, PodState pod) {
+        return view.facts(pod.namespace()).disks().disposable().contains(pod.name())
+                ? List.of()
+                : HostPathVolume.paths(
+                        neededBy(view, pod).stream()
+                                .filter(HostPathVolume::readDirectory)
+                                .toList());
+    }
+
     private static Set<String> withoutData(ClusterView view, PodState pod) {
         return view.facts(pod.namespace()).disks().withoutData().getOrDefault(pod.name(), Set.of());
     }
@@ -92,5 +107,52 @@ public final class HostData {
     public static boolean isDeclaredHarmless(Map<String, String> annotations) {
         return WellKnown.STORED_OUTSIDE.equals(annotations.get(WellKnown.STORED))
                 || "none".equalsIgnoreCase(annotations.getOrDefault(WellKnown.DATA, "").strip());
+    }
+
+    /**
+     * Returns the nodes that a pod's template allows. A pod does not show whether its template has
+     * a {@code nodeName}.
+     */
+    public static NodeAffinity templateAffinity(ClusterView view, PodState pod) {
+        return StatefulSetState.of(view, pod)
+                .flatMap(set -> set.template().namedNode())
+                .map(NodeAffinity::only)
+                .or(() ->
+                        workloadOf(view, pod)
+                                .map(WorkloadWithHostPaths::affinity)
+                                .filter(its -> !its.isEmpty()))
+                .orElseGet(() -> DataPins.without(view, pod).constraints().affinity());
+    }
+
+    /** Returns when a pod's workload was created, in seconds since the epoch; 0 when unknown. */
+    public static long workloadCreated(ClusterView view, PodState pod) {
+        return pod.owner().isEmpty()
+                ? pod.created()
+                : StatefulSetState.of(view, pod)
+                        .map(StatefulSetState::created)
+                        .or(() -> workloadOf(view, pod).map(WorkloadWithHostPaths::created))
+                        .orElse(0L);
+    }
+
+    private static Optional<WorkloadWithHostPaths> workloadOf(ClusterView view, PodState pod) {
+        return view.listed()
+                .about(WorkloadWithHostPaths.class, pod.namespace())
+                .filter(its -> its.workload().equals(pod.workload()))
+                .findFirst();
+    }
+
+    /**
+     * Whether a pod tolerates the taint of a node's role, such as the control plane's. A node has
+     * that from the start, while any other taint may come and go.
+     */
+    public static boolean toleratesRoleOf(PodState pod, NodeState node) {
+        return pod.constraints()
+                .tolerates(
+                        node.taints().stream()
+                                .filter(taint ->
+                                        taint.lasts()
+                                                && taint.key()
+                                                        .startsWith("node-role.kubernetes.io/"))
+                                .toList());
     }
 }

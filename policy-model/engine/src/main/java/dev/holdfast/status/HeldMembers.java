@@ -4,6 +4,7 @@ import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.quorum.ReplicaGroup.Question;
 import dev.holdfast.reason.Kubectl;
+import dev.holdfast.reason.Remedy;
 import dev.holdfast.replica.GroupBounds;
 import dev.holdfast.replica.GroupBuilder;
 import dev.holdfast.replica.ReportedGroup;
@@ -34,8 +35,12 @@ import java.util.stream.Stream;
  * @param nodes sorted by name
  * @param regained what works again for all data of a policy (by key) once all these nodes are
  *     fenced, and does not now; that there is room for the members is taken for granted
+ * @param awaited the advice for each database whose other members wait for a member on these nodes
  */
-public record HeldMembers(List<OfNode> nodes, Map<String, List<Operation>> regained) {
+public record HeldMembers(
+        List<OfNode> nodes,
+        Map<String, List<Operation>> regained,
+        List<Remedy.ReviveMember> awaited) {
     /** What somebody must know before they type {@link #commands}. */
     public static final String WARNING =
             "To start them elsewhere, fence the node. Only do this if its machine is off and stays"
@@ -45,6 +50,7 @@ public record HeldMembers(List<OfNode> nodes, Map<String, List<Operation>> regai
     public HeldMembers {
         nodes = List.copyOf(nodes);
         regained = Map.copyOf(regained);
+        awaited = List.copyOf(awaited);
     }
 
     /**
@@ -75,10 +81,12 @@ public record HeldMembers(List<OfNode> nodes, Map<String, List<Operation>> regai
     public static HeldMembers of(ClusterView view, Collection<PolicyMembers> policies) {
         Map<String, OfNode> nodes = new TreeMap<>();
         Map<String, List<Operation>> regained = new TreeMap<>();
-        if (!view.allReady()) {
-            policies.forEach(policy -> add(view, policy, nodes, regained));
+        List<Remedy.ReviveMember> awaited = new ArrayList<>();
+        for (PolicyMembers policy : view.allReady() ? List.<PolicyMembers>of() : policies) {
+            add(view, policy, nodes, regained);
+            AwaitedMember.among(view, policy.members()).ifPresent(awaited::add);
         }
-        return new HeldMembers(List.copyOf(nodes.values()), regained);
+        return new HeldMembers(List.copyOf(nodes.values()), regained, awaited);
     }
 
     private static void add(

@@ -68,14 +68,30 @@ public sealed interface ListedFact {
     record WipedDisks(String node, long at) implements ListedFact {}
 
     /**
-     * A Deployment whose pods may write data to hostPaths. It tells where that data is while no pod
-     * runs.
+     * A Deployment or a CronJob whose pods may write data to hostPaths. It tells where that data
+     * may be, also while no pod runs.
      *
-     * @param affinity the nodes that its template allows
+     * @param workload as kubectl names it, such as {@code cronjob/backup}
+     * @param template has the workload's name, and the labels, hostPaths and constraints of its
+     *     pods
+     * @param created in seconds since the epoch; 0 when unknown
      */
-    record DeploymentWithHostPaths(
-            String namespace, String name, List<String> paths, NodeAffinity affinity)
-            implements ListedFact {}
+    record WorkloadWithHostPaths(String workload, PodState template, long created)
+            implements ListedFact {
+
+        /** Returns the nodes that the template allows. */
+        public NodeAffinity affinity() {
+            return template.constraints().affinity();
+        }
+    }
+
+    /**
+     * Deployments or CronJobs could not be listed, so the hostPaths that they have left are
+     * unknown.
+     *
+     * @param resource as kubectl names it
+     */
+    record UnlistedWorkloads(String resource) implements ListedFact {}
 
     /** A Ready node whose kubelet has stopped renewing its Lease, so that it may be dead. */
     record SilentNode(String name) implements ListedFact {}

@@ -49,7 +49,8 @@ public final class ListedFacts {
             case ListedFact.WipedDisks it -> it.node();
             case ListedFact.SilentNode it -> it.name();
             case ListedFact.StorageUnread it -> it.driver();
-            case ListedFact.DeploymentWithHostPaths it -> it.namespace();
+            case ListedFact.UnlistedWorkloads it -> it.resource();
+            case ListedFact.WorkloadWithHostPaths it -> it.template().namespace();
             case ListedFact.GrowingClaim it -> it.key();
             case ListedFact.ReleasedVolume it -> it.name();
             case ListedFact.Attachment it -> it.volume();

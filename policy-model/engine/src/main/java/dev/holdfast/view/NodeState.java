@@ -27,7 +27,7 @@ import java.util.Set;
  * @param created when the Node object was created, in seconds since the epoch; 0 when unknown. A
  *     machine that was installed again under its old name has a new one
  * @param cordonedSince when it was cordoned, in seconds since the epoch; 0 when it is not, or the
- *     time is unknown; {@link #OWN_CORDON} for the cordon of the drain in question
+ *     time is unknown; {@link #OWN_CORDON} once the drain in question has begun with it
  */
 public record NodeState(
         String name,
@@ -51,8 +51,8 @@ public record NodeState(
     public static final long LONG_AGO = 1;
 
     /**
-     * The {@code cordonedSince} of a node that the drain in question cordons. That drain has seen
-     * the node's pods before any left, so this time is later than the creation of any pod.
+     * The {@code cordonedSince} of a node that the drain in question has begun to replace. That
+     * drain has accounted for the node's disks before any pod left.
      */
     public static final long OWN_CORDON = Long.MAX_VALUE;
 
@@ -130,7 +130,7 @@ public record NodeState(
 
     /** Returns this node as a drain would cordon it. An earlier cordon keeps its time. */
     public NodeState cordoned() {
-        return schedulable ? cordonedAt(OWN_CORDON) : this;
+        return schedulable ? cordonedAt(0) : this;
     }
 
     /** Returns this node, cordoned at a time in seconds since the epoch. */

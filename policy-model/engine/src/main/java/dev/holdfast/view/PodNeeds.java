@@ -2,6 +2,7 @@ package dev.holdfast.view;
 
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.view.pod.HostPathVolume;
+import dev.holdfast.view.pod.PodMounts;
 import dev.holdfast.view.pod.PodResources;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ import java.util.Set;
  * @param hostVolumes its hostPath volumes, with claims or without. The system's directories are
  *     left out. {@code HostData} tells which hold data
  * @param storesInPod whether it has no claim, and a volume that is deleted with it: an emptyDir
- * @param emptyDir whether it has one, with claims or without
+ * @param mounts its emptyDirs, and where it mounts those and its other disks
  * @param priority what it may preempt, and what may preempt it
  * @param affinity the terms of its required podAffinity
  * @param hostPorts each as {@code address/protocol/port}; the address is empty for all
@@ -35,7 +36,7 @@ public record PodNeeds(
         List<Spread> spread,
         List<HostPathVolume> hostVolumes,
         boolean storesInPod,
-        boolean emptyDir,
+        PodMounts mounts,
         Priority priority,
         List<AffinityTerm> affinity,
         Set<String> hostPorts,
@@ -93,7 +94,7 @@ public record PodNeeds(
                 List.of(),
                 List.of(),
                 false,
-                false,
+                PodMounts.NONE,
                 new Priority(0, true),
                 List.of(),
                 Set.of(),
@@ -110,7 +111,7 @@ public record PodNeeds(
                 spread,
                 hostVolumes,
                 storesInPod,
-                emptyDir,
+                mounts,
                 priority,
                 affinity,
                 hostPorts,
@@ -127,7 +128,7 @@ public record PodNeeds(
                 spread,
                 hostVolumes,
                 storesInPod,
-                emptyDir,
+                mounts,
                 other,
                 affinity,
                 hostPorts,
@@ -152,7 +153,24 @@ public record PodNeeds(
                 spread,
                 volumes,
                 storesInPod,
-                emptyDir,
+                mounts,
+                priority,
+                affinity,
+                hostPorts,
+                resources);
+    }
+
+    /** Returns these needs with other {@link #mounts}. */
+    public PodNeeds with(PodMounts other) {
+        return new PodNeeds(
+                requests,
+                antiAffinity,
+                notModelled,
+                mayPreempt,
+                spread,
+                hostVolumes,
+                storesInPod,
+                other,
                 priority,
                 affinity,
                 hostPorts,
@@ -169,7 +187,7 @@ public record PodNeeds(
                 constraints,
                 hostVolumes,
                 storesInPod,
-                emptyDir,
+                mounts,
                 priority,
                 near,
                 ports,
@@ -301,7 +319,7 @@ public record PodNeeds(
                 spread,
                 hostVolumes,
                 storesInPod,
-                emptyDir,
+                mounts,
                 priority,
                 affinity,
                 hostPorts,

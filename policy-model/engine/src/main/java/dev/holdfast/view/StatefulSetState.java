@@ -3,6 +3,7 @@ package dev.holdfast.view;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.WellKnown;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param deletesClaims {@code persistentVolumeClaimRetentionPolicy.whenScaled} is Delete
  * @param ownerKind the kind of its controlling owner, usually an operator's custom resource
  * @param parallel {@code podManagementPolicy} is Parallel
+ * @param created when it was created, in seconds since the epoch; 0 when unknown
  */
 public record StatefulSetState(
         String namespace,
@@ -34,7 +36,8 @@ public record StatefulSetState(
         Optional<Role.Members> parked,
         boolean deletesClaims,
         Optional<String> ownerKind,
-        boolean parallel) {
+        boolean parallel,
+        long created) {
     /** The placeholder for a pod's name. No Kubernetes name has this character. */
     public static final String POD = "*";
 
@@ -69,7 +72,8 @@ public record StatefulSetState(
                 parked,
                 false,
                 Optional.empty(),
-                true);
+                true,
+                0);
     }
 
     /** Returns the StatefulSet that controls a pod, if the view has it. */
@@ -126,7 +130,7 @@ public record StatefulSetState(
     public StatefulSetState scaled(int first, int count, boolean deleting) {
         return new StatefulSetState(
                 namespace, name, count, first, template, claims, parked, deleting, ownerKind,
-                parallel);
+                parallel, created);
     }
 
     /** Returns a copy whose pod template has some fields changed. */
@@ -141,7 +145,26 @@ public record StatefulSetState(
                 parked,
                 deletesClaims,
                 ownerKind,
-                parallel);
+                parallel,
+                created);
+    }
+
+    /**
+     * Returns the name of an earlier pod that must be Ready before the controller creates a pod.
+     */
+    public Optional<String> awaitedBefore(ClusterView view, String wanted) {
+        PodState next = pod(0).with(pod -> pod.name = wanted);
+        if (parallel
+                || !wanted.equals(name + "-" + next.ordinal().orElse(-1))
+                || scalesAway(next)) {
+            return Optional.empty();
+        }
+        return view.pods(namespace).stream()
+                .filter(pod -> owns(pod) && !pod.ready())
+                .filter(pod ->
+                        pod.ordinal().orElse(Integer.MAX_VALUE) < next.ordinal().orElseThrow())
+                .map(PodState::name)
+                .min(Comparator.naturalOrder());
     }
 
     /** Returns a copy with other ordinals parked. */
@@ -156,7 +179,8 @@ public record StatefulSetState(
                 members,
                 deletesClaims,
                 ownerKind,
-                parallel);
+                parallel,
+                created);
     }
 
     /**

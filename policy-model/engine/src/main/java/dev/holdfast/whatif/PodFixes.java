@@ -8,11 +8,14 @@ import dev.holdfast.fit.Obstacle;
 import dev.holdfast.fit.PodAdmission;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.Volume;
+import dev.holdfast.policy.document.Printable;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.HostData;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.replica.VolumeInUse;
+import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ListedFact;
@@ -89,6 +92,16 @@ record PodFixes(ClusterView view, NodeFit room, PodState pod, Instant now) {
         return PodPlaces.of(view, room, pod, now).on(requireNonNull(view.node(node)));
     }
 
+    /** The affinity of a pod with data in a hostPath is what ties it to that data. */
+    private ToDo awayFromData(ToDo lift) {
+        List<String> paths = HostData.of(view, pod);
+        return paths.isEmpty()
+                ? lift
+                : ToDo.of(
+                        "bring back or keep the node that has its data in the hostPath %s. If you cannot, %s: the pod then starts with an empty directory, so restore its data there"
+                                .formatted(Printable.escape(Wording.names(paths)), lift.text()));
+    }
+
     private Stream<Step> options(Obstacle obstacle, NodeState node) {
         ToDo usual = ToDo.of(obstacle.fix(node.name()));
         PodNeeds needs = pod.needs();
@@ -126,7 +139,7 @@ record PodFixes(ClusterView view, NodeFit room, PodState pod, Instant now) {
             case NodeAffinity ->
                     Stream.of(
                             new Step(
-                                    usual,
+                                    awayFromData(usual),
                                     with(
                                             PodAdmission.withNamespaceSelector(
                                                     view,

@@ -61,7 +61,8 @@ class DatabaseStopTest {
                         Optional.empty(),
                         deletesClaims,
                         ownerKind,
-                        true);
+                        true,
+                        0);
         return ScaleDown.of(
                 cluster.view(),
                 new ScaleDown.Request(after, resource, caller),

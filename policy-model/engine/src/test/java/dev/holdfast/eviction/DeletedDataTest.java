@@ -42,7 +42,7 @@ final class DeletedDataTest extends SixNodes {
         assertThat(answer.outages()).isEmpty();
         assertThat(answer.warnings())
                 .containsExactly(
-                        "the data of ns/db-0 is deleted with its pod, and must be copied from other members again");
+                        "the data of ns/db-0 is deleted with its pod, and the database is not known to copy it back from other members");
         assertThat(evict(three().zonal("db-0", "a"), "db-0").warnings()).isEmpty();
         assertThat(evict(three().zonal("db-0", "a").ephemeral("db-0"), "db-0")).isEqualTo(answer);
     }
@@ -115,13 +115,18 @@ final class DeletedDataTest extends SixNodes {
     }
 
     @Test
-    void dataInAHostPathOutlivesARestart() {
+    void dataInAHostPathOutlivesARestartOnlyIfThePodIsPinned() {
         PodNeeds hostPath =
                 PodNeeds.NONE.withHostVolumes(
                         List.of(new HostPathVolume("/srv/db", "data", true, List.of())));
         SmallCluster cluster =
                 cluster(ONE).db("db-0@a1").change("db-0", pod -> pod.needs = hostPath);
 
+        assertThat(lastCopy(restart(cluster, "db-0")).message())
+                .contains("in the hostPath /srv/db may stay behind");
+
+        PodState pinned = cluster.pod("db-0").pinnedTo("a1");
+        cluster.change("db-0", pod -> pod.constraints = pinned.constraints());
         assertThat(restart(cluster, "db-0").allowed()).isTrue();
         assertThat(evict(cluster, "db-0").allowed()).isFalse();
     }

@@ -3,6 +3,7 @@ package dev.holdfast.eviction;
 import static dev.holdfast.testkit.Answers.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.eviction.members.DataStep;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.eviction.members.Rebuild;
 import dev.holdfast.policy.PolicyStatus.Result;
@@ -137,11 +138,16 @@ final class NeededDatabasesTest {
 
     @Test
     void noDataIsDeletedWhileItIsDownForHoweverLong() {
-        assertThat(Rebuild.of(cluster.view(), cluster.pod("db-0"), NOW).allowed()).isTrue();
+        assertThat(
+                        Rebuild.of(cluster.view(), cluster.pod("db-0"), DataStep.NEW_CLAIMS, NOW)
+                                .allowed())
+                .isTrue();
 
         down(86_400, "k-0", "k-1");
 
-        assertThat(Rebuild.of(cluster.view(), cluster.pod("db-0"), NOW).reasons())
+        assertThat(
+                        Rebuild.of(cluster.view(), cluster.pod("db-0"), DataStep.NEW_CLAIMS, NOW)
+                                .reasons())
                 .singleElement()
                 .asString()
                 .contains("it needs Keeper");

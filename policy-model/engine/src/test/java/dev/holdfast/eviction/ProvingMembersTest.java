@@ -4,6 +4,7 @@ import static dev.holdfast.testkit.Answers.NOW;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.eviction.members.DataStep;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.eviction.members.Rebuild;
 import dev.holdfast.eviction.storage.JointDrain;
@@ -60,8 +61,9 @@ final class ProvingMembersTest extends SixNodes {
     }
 
     private boolean mayMove() {
-        return Rebuild.of(cluster.view(), cluster.pod("db-0"), NOW).allowed()
-                && Rebuild.ofDisk(cluster.view(), cluster.pod("db-0"), NOW).allowed();
+        return Rebuild.of(cluster.view(), cluster.pod("db-0"), DataStep.NEW_CLAIMS, NOW).allowed()
+                && Rebuild.ofDisk(cluster.view(), cluster.pod("db-0"), DataStep.NEW_CLAIMS, NOW)
+                        .allowed();
     }
 
     private void assertProvenBy(String... members) {
@@ -127,7 +129,7 @@ final class ProvingMembersTest extends SixNodes {
                                 new AcceptedRisks(
                                         Set.of(), Set.of(), Set.of(), trusted, Map.of(), Set.of()),
                                 Set.of(),
-                                new DiskFacts(members, Set.of(), Set.of(), Map.of(), Set.of()))));
+                                DiskFacts.of(members))));
     }
 
     private void reportAllCurrent(String more) {
@@ -318,13 +320,14 @@ final class ProvingMembersTest extends SixNodes {
                         .local("db-1", "b1")
                         .replicated("db-0", Amount.Word.One, "a1")
                         .copy("db-0", "a1", Copy.State.Stale);
-        assertThat(reasons(Rebuild.of(async.view(), async.pod("db-0"), NOW)))
+        assertThat(reasons(Rebuild.of(async.view(), async.pod("db-0"), DataStep.NEW_CLAIMS, NOW)))
                 .singleElement()
                 .asString()
                 .contains("the only copy of the newest writes");
 
         async.put(new Change.ListedPut(List.of(new ListedFact.WipedDisks("a1", AN_HOUR_AGO))));
-        assertThat(Rebuild.of(async.view(), async.pod("db-0"), NOW).allowed()).isTrue();
+        assertThat(Rebuild.of(async.view(), async.pod("db-0"), DataStep.NEW_CLAIMS, NOW).allowed())
+                .isTrue();
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
+import dev.holdfast.view.pod.PodMounts;
 import dev.holdfast.view.pod.PodResources;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ final class VictimsTest {
                 List.of(),
                 List.of(),
                 false,
-                false,
+                PodMounts.NONE,
                 new PodNeeds.Priority(priority, true),
                 List.of(),
                 Set.of(),

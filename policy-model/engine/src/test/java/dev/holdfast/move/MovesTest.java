@@ -14,6 +14,7 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.pod.HostPathVolume;
+import dev.holdfast.view.pod.PodMounts;
 import dev.holdfast.view.pod.PodResources;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -202,7 +203,7 @@ class MovesTest {
                                                             "/srv/db", "data", true, List.of()))
                                             : List.of(),
                                     !onNode,
-                                    false,
+                                    PodMounts.NONE,
                                     PodNeeds.NONE.priority(),
                                     List.of(),
                                     Set.of(),
@@ -360,14 +361,28 @@ class MovesTest {
     }
 
     @Test
-    void aClaimThatMembersShareIsTheirDataOnlyIfThePolicySaysSo() {
+    void anEmptyDirWithTheDataKeepsAMemberThatHasAClaimForBackups() {
         bare("b1", "b2", "c1");
         cluster.volume("db-0", NodeAffinity.ANYWHERE, new Copies.Elsewhere("a filer"))
                 .mount("db-1", "data-db-0");
+        each(pod ->
+                pod.claims =
+                        pod.claims.stream()
+                                .map(its -> new PodState.Mount("backups", its.claim()))
+                                .toList());
         policy(THREE);
+        each(pod ->
+                pod.needs =
+                        pod.needs.with(
+                                new PodMounts(
+                                        Set.of("work"),
+                                        Map.of("work", List.of("/var/lib/db/data")))));
         assertThat(cause()).isEqualTo(Cause.DELETES_DATA);
 
-        policy(THREE + ", volume: {claims: [data]}");
+        each(pod ->
+                pod.needs =
+                        pod.needs.with(
+                                new PodMounts(Set.of("work"), Map.of("work", List.of("/tmp")))));
         assertThat(move().pod().name()).isEqualTo("db-0");
     }
 

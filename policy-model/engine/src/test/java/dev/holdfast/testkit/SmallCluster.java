@@ -342,7 +342,8 @@ public final class SmallCluster {
                                 Optional.empty(),
                                 false,
                                 Optional.empty(),
-                                parallel)));
+                                parallel,
+                                0)));
     }
 
     /** The policy {@code p} that enforces one role for the members of {@link #db}. */

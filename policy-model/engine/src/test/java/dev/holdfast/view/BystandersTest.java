@@ -3,6 +3,7 @@ package dev.holdfast.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.view.pod.PodMounts;
 import dev.holdfast.view.pod.PodResources;
 import dev.holdfast.view.pod.Software;
 import java.util.List;
@@ -45,7 +46,7 @@ final class BystandersTest {
                                     List.of(),
                                     List.of(),
                                     word[2].equals("emptyDir"),
-                                    false,
+                                    PodMounts.NONE,
                                     PodNeeds.NONE.priority(),
                                     List.of(),
                                     Set.of(),

@@ -11,6 +11,7 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Schedulers;
+import dev.holdfast.view.pod.PodMounts;
 import dev.holdfast.view.pod.PodResources;
 import dev.holdfast.view.pod.PodScheduled;
 import java.io.IOException;
@@ -92,7 +93,7 @@ final class SharedNodesTest implements SharedNodes.Pods {
                                             List.of(),
                                             List.of(),
                                             false,
-                                            false,
+                                            PodMounts.NONE,
                                             new PodNeeds.Priority(priority, true),
                                             List.of(),
                                             Set.of(ports),

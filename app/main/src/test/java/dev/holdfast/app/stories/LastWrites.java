@@ -62,7 +62,6 @@ final class LastWrites {
     /** The lost writes that are no fault of Holdfast. */
     private enum Excuses {
         NONE,
-        LEFT_HOST_PATHS,
         WHAT_KUBERNETES_HIDES
     }
 
@@ -298,20 +297,11 @@ final class LastWrites {
     }
 
     /**
-     * Whether Kubernetes shows what Holdfast needs to know of a disk. The manual states these
-     * limits: nothing shows a hostPath that its pod has left without a cordon, or that is older
-     * than its pod, or since when a member is down whose pod and node have failed again.
+     * Whether Kubernetes shows what Holdfast needs to know of a disk. The manual states this limit:
+     * nothing shows since when a member is down whose pod and node have failed again.
      */
     private boolean isShown(Disk disk) {
         PodState pod = world.view().pod(NAMESPACE, disk.member);
-        if (hasHostPaths() && (pod == null || !diskOf(pod).contains(disk))) {
-            return !isLeftWithoutCordon(disk);
-        }
-        if (hasHostPaths()
-                && habits.fillsNobody()
-                && requireNonNull(pod).created() > created.get(disk).getEpochSecond()) {
-            return false;
-        }
         Instant down = downSince.get(disk.member);
         if (down == null) {
             return true;
@@ -320,16 +310,6 @@ final class LastWrites {
         long ofNode = requireNonNull(world.view().node(disk.node)).notReadySince();
         return LongStream.of(ofPod, ofNode)
                 .anyMatch(time -> time > 0 && time < down.plus(FILLING).getEpochSecond());
-    }
-
-    /** Whether a disk is a hostPath that its pod has left, and not since its node's cordon. */
-    private boolean isLeftWithoutCordon(Disk disk) {
-        PodState pod = world.view().pod(NAMESPACE, disk.member);
-        NodeState node = requireNonNull(world.view().node(disk.node));
-        return hasHostPaths()
-                && (pod == null
-                        || (!diskOf(pod).contains(disk)
-                                && (node.schedulable() || pod.created() < node.cordonedSince())));
     }
 
     /**
@@ -358,9 +338,7 @@ final class LastWrites {
         world.excusedWithReport |=
                 checkHarm(
                         reported(this::isReportedCurrent),
-                        habits.hidesMissingData()
-                                ? Excuses.WHAT_KUBERNETES_HIDES
-                                : Excuses.LEFT_HOST_PATHS,
+                        habits.hidesMissingData() ? Excuses.WHAT_KUBERNETES_HIDES : Excuses.NONE,
                         !world.excusedWithReport,
                         ", with a report");
         // Without a policy there is no group to report.
@@ -431,13 +409,25 @@ final class LastWrites {
             if (isSpare(node) && questions.drain(List.of(node), false).answer().allowed()) {
                 EvictionAnswer answer = questions.drain(List.of(node), true).answer();
                 world.check(
-                        answer.allowed(),
+                        answer.allowed() || mayHaveLeftHostPath(answer),
                         Promise.SPARE_DISK_MAY_GO,
                         "%s must stay: %s",
                         node,
                         answer.reasons());
             }
         }
+    }
+
+    /** Kubernetes does not record where a recreated pod ran before, so a person must look. */
+    private boolean mayHaveLeftHostPath(EvictionAnswer answer) {
+        return hasHostPaths()
+                && world.pods().stream()
+                        .anyMatch(pod ->
+                                pod.created()
+                                        > world.set(pod.owner().orElseThrow().name()).created())
+                && answer.reasons().stream()
+                        .allMatch(reason ->
+                                reason.message().endsWith("an earlier pod may have run there"));
     }
 
     /**
@@ -531,7 +521,7 @@ final class LastWrites {
                             .anyMatch(disk ->
                                     switch (excuses) {
                                         case NONE -> true;
-                                        case LEFT_HOST_PATHS -> !isLeftWithoutCordon(disk);
+
                                         case WHAT_KUBERNETES_HIDES -> isShown(disk);
                                     })
                     && keeps(group, holders(group), disk -> stays(disk) || destroyed.test(disk))

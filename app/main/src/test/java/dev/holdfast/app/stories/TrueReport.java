@@ -11,9 +11,12 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.ReportState;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -21,6 +24,7 @@ import java.util.stream.Collectors;
 final class TrueReport {
     private final World world;
     private final List<Map<String, Object>> groups = new ArrayList<>();
+    private final Set<String> leaders = new HashSet<>();
 
     TrueReport(World world) {
         this.world = world;
@@ -57,6 +61,15 @@ final class TrueReport {
             group.putAll(Map.of("read", copies.dataUnits(), "write", copies.dataUnits()));
         }
         groups.add(group);
+        // Only a member that serves and has the last write can be elected.
+        members.stream()
+                .filter(current)
+                .filter(name ->
+                        Optional.ofNullable(world.view().pod(NAMESPACE, name))
+                                .filter(PodState::ready)
+                                .isPresent())
+                .findFirst()
+                .ifPresent(leaders::add);
     }
 
     private Replication replication(String role) {
@@ -101,6 +114,8 @@ final class TrueReport {
                 "current",
                 present != null && present.ready(),
                 "witness",
-                witness);
+                witness,
+                "leader",
+                leaders.contains(joined.name()));
     }
 }

@@ -372,7 +372,10 @@ final class World {
                                 Optional.empty(),
                                 false,
                                 Optional.empty(),
-                                !setting.ordered)));
+                                !setting.ordered,
+                                Optional.ofNullable(view.owner(NAMESPACE, part.name()))
+                                        .map(StatefulSetState::created)
+                                        .orElse(now.getEpochSecond()))));
     }
 
     StatefulSetState set(String name) {

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Keeps {@code drain --replace} from being blocked by its own cordons. A pod that is younger than a
- * node's cordon may have left a hostPath there. But a drain accounts for a node's disks before it
+ * Keeps {@code drain --replace} from being blocked by its own evictions. The successor of a pod
+ * that it evicts may have left a hostPath there. But a drain accounts for a node's disks before it
  * begins with the node, so that doubt is settled, also when the same command is run again.
  */
 final class BegunNodes {
@@ -61,8 +61,7 @@ final class BegunNodes {
                                 .formatted(
                                         Wording.names(left),
                                         node,
-                                        ShellCommand.of(
-                                                "--accept-data-loss", String.join(",", left))));
+                                        ShellCommand.of("--trust", String.join(",", left))));
             }
         }
     }

@@ -121,6 +121,7 @@ final class Drain {
         context.memory().resume(history, options.replaces());
         List<String> lacking =
                 KubectlFlags.lacking(
+                        cluster.view(),
                         remaining.stream().flatMap(node -> cluster.pods(node).stream()).toList(),
                         options);
         if (!lacking.isEmpty()) {

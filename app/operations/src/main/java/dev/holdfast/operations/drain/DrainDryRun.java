@@ -57,7 +57,7 @@ record DrainDryRun(DrainOptions options, OutputFormat format, PrintWriter out, P
             }
         }
         note("this is a dry run: nothing was changed, and no command was run");
-        List<String> lacking = KubectlFlags.lacking(pods, options);
+        List<String> lacking = KubectlFlags.lacking(state.situation().view(), pods, options);
         if (!lacking.isEmpty()) {
             throw CommandFailed.ofLines(ExitCode.NO, lacking);
         }

@@ -181,10 +181,10 @@ public final class DrainSession {
     private void warnOfIdleConsent(Questions read) {
         Set<String> idle = new TreeSet<>(options.lossOf());
         read.situation().view().forEachPod(pod -> idle.remove(AcceptedPauses.nameForLoss(pod)));
-        idle.removeAll(NodeHostPaths.namesForLoss(read.situation().view()));
+        idle.removeAll(NodeHostPaths.names(read.situation().view()));
         for (String name : idle) {
             err.println(
-                    "holdfast: warning: --accept-data-loss %s accepts nothing; name a pod of a StatefulSet or an operator, a Deployment, or a stopped workload with a hostPath"
+                    "holdfast: warning: --accept-data-loss %s accepts nothing; name a pod of a StatefulSet or an operator, a Deployment, or another workload with a hostPath"
                             .formatted(Printable.escape(name)));
         }
         trust.warnOfTypos(read, err);

@@ -1,8 +1,10 @@
 package dev.holdfast.operations.drain;
 
 import dev.holdfast.eviction.members.DrainedPods;
+import dev.holdfast.eviction.members.EmptyDirs;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.status.Wording;
+import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,14 +14,14 @@ import java.util.function.Predicate;
 
 /**
  * Applies the safeguards of {@code kubectl drain}: a pod without a controller needs {@code
- * --force}, and a pod with an emptyDir needs {@code --delete-emptydir-data}. Holdfast's own pods
- * need neither.
+ * --force}, and a pod with an emptyDir that is not scratch needs {@code --delete-emptydir-data}.
+ * Holdfast's own pods need neither.
  */
 final class KubectlFlags {
     private KubectlFlags() {}
 
     /** Returns a clause for each flag that these pods need and the options lack. */
-    static List<String> lacking(Collection<PodState> pods, DrainOptions options) {
+    static List<String> lacking(ClusterView view, Collection<PodState> pods, DrainOptions options) {
         List<String> lacking = new ArrayList<>();
         if (!options.has(DrainOptions.Flag.FORCE)) {
             named(pods, pod -> pod.owner().isEmpty())
@@ -29,7 +31,7 @@ final class KubectlFlags {
                     .ifPresent(lacking::add);
         }
         if (!options.has(DrainOptions.Flag.DELETE_EMPTYDIR_DATA)) {
-            named(pods, pod -> pod.needs().emptyDir())
+            named(pods, pod -> !EmptyDirs.withData(view, pod).isEmpty())
                     .map(
                             "these pods would lose the data of an emptyDir; --delete-emptydir-data evicts them: "
                                     ::concat)

@@ -144,7 +144,8 @@ record NextWave(
     private static Optional<String> obstacle(DrainContext context, Questions state, String name)
             throws CommandFailed {
         DrainCluster cluster = context.cluster();
-        List<String> lacking = KubectlFlags.lacking(cluster.pods(name), context.options());
+        List<String> lacking =
+                KubectlFlags.lacking(cluster.view(), cluster.pods(name), context.options());
         return lacking.isEmpty()
                 ? stranding(state, name, context.options())
                 : Optional.of(lacking.getFirst());

@@ -219,7 +219,9 @@ final class PlacementRepair {
             return Optional.of(pod.name() + " has just changed");
         }
         Optional<String> lackingFlag =
-                KubectlFlags.lacking(List.of(found.get()), context.options()).stream().findFirst();
+                KubectlFlags.lacking(cluster.view(), List.of(found.get()), context.options())
+                        .stream()
+                        .findFirst();
         EvictionGate.Decision decision =
                 gate.check(
                         now,

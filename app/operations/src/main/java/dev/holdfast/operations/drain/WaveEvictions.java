@@ -86,7 +86,8 @@ final class WaveEvictions {
                                             && !step.evicted.contains(pod.uid())
                                             && !servesOthers(step, pod, left))
                             .toList();
-            List<String> missingFlags = KubectlFlags.lacking(notEvicted, options);
+            List<String> missingFlags =
+                    KubectlFlags.lacking(context.cluster().view(), notEvicted, options);
             if (left.isEmpty() || (notEvicted.isEmpty() && step.isDeadAndReplaced())) {
                 step.markEmpty();
                 empty.add(step);

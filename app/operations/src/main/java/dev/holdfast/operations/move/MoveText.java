@@ -88,9 +88,7 @@ public final class MoveText {
             lines.add("", "Its data is deleted with its pod.");
         }
         if (go.deletesData()) {
-            lines.add(
-                    "",
-                    "It starts empty, and must resync from the other members. Some databases need a step of their own for that: see the manual of yours.");
+            lines.add("", "It starts empty, and must resync from the other members.");
         }
         go.cautions().forEach(caution -> lines.add("", caution));
         go.beforeNewClaims(view)

@@ -12,6 +12,9 @@ import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
+import dev.holdfast.eviction.members.DataLoss;
+import dev.holdfast.eviction.members.DataStep;
+import dev.holdfast.eviction.members.EmptyDirs;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.WellKnown;
@@ -19,7 +22,6 @@ import dev.holdfast.policy.document.Printable;
 import dev.holdfast.presets.facts.RestartCautions;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ShellCommand;
-import dev.holdfast.replica.HostData;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -211,7 +213,12 @@ public record RestartPlan(
     /** Says which data a pod would lose in a restart, unless the user accepts that. */
     private static Optional<String> lostData(
             Questions cluster, PodState pod, Choice choice, boolean unattended) {
-        List<String> paths = HostData.of(cluster.databases().view(), pod);
+        ClusterView view = cluster.databases().view();
+        List<String> paths =
+                DataLoss.of(view, pod, DataStep.MOVE).stream()
+                        .filter(data -> data.kind() == DataLoss.Kind.HOST_PATH)
+                        .map(DataLoss::name)
+                        .toList();
         if (!paths.isEmpty()) {
             return Optional.of(
                     "its data in the hostPath %s would stay on %s; if that is network storage, annotate %s with %s=%s"
@@ -222,7 +229,7 @@ public record RestartPlan(
                                     WellKnown.STORED,
                                     WellKnown.STORED_OUTSIDE));
         }
-        if (!pod.needs().emptyDir() || choice.emptyDirs) {
+        if (EmptyDirs.withData(view, pod).isEmpty() || choice.emptyDirs) {
             return Optional.empty();
         }
         // The chart has no value for the flag.

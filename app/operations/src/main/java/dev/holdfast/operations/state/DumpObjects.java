@@ -4,7 +4,7 @@ import dev.holdfast.cluster.Dump;
 import dev.holdfast.cluster.DumpInfo;
 import dev.holdfast.cluster.document.TracedTree;
 import dev.holdfast.cluster.object.BudgetReader;
-import dev.holdfast.cluster.object.DeploymentHostPaths;
+import dev.holdfast.cluster.object.WorkloadHostPaths;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.operator.Operators;
 import dev.holdfast.dryrun.situation.Situation;
@@ -245,7 +245,9 @@ public final class DumpObjects {
             throws CommandFailed {
         Optional<Set<ReadSettings.Place>> places = settings.of(object);
         List<ValuePath> planned = Operators.readOfPresent(id);
-        boolean hasHostPaths = id.is("apps", "Deployment") && DeploymentHostPaths.hasAny(object);
+        boolean hasHostPaths =
+                (id.is("apps", "Deployment") || id.is("batch", "CronJob"))
+                        && WorkloadHostPaths.hasAny(object);
         if (id.is("", "Secret")
                 || (places.isEmpty()
                         && planned.isEmpty()
@@ -256,7 +258,7 @@ public final class DumpObjects {
         TracedTree traced = new TracedTree(object);
         keepIdentityAndBudget(traced);
         if (hasHostPaths) {
-            var _ = DeploymentHostPaths.read(traced.object());
+            var _ = WorkloadHostPaths.read(traced.object());
         }
         planned.forEach(path -> traced.at(path).forEach(TracedTree::keep));
         Map<TracedTree, Set<SettingSource>> readers = new HashMap<>();

@@ -37,7 +37,11 @@ public record OperatorResources(Map<ObjectId, Map<?, ?>> found, PresetResources 
     /** The kinds that presets may read, as {@link ObjectId#type}. */
     public static Set<String> types(Collection<Preset> presets) {
         return Stream.concat(
-                        Stream.of(Kind.CONFIG_MAP, Kind.DEPLOYMENT, LiveMigration.MACHINE),
+                        Stream.of(
+                                Kind.CONFIG_MAP,
+                                Kind.DEPLOYMENT,
+                                Kind.CRON_JOB,
+                                LiveMigration.MACHINE),
                         presets.stream().flatMap(Preset::kinds))
                 .map(its -> new ObjectId(its.group(), its.kind(), "", "").type())
                 .collect(Collectors.toSet());

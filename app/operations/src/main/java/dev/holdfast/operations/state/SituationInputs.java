@@ -1,6 +1,6 @@
 package dev.holdfast.operations.state;
 
-import dev.holdfast.cluster.object.DeploymentHostPaths;
+import dev.holdfast.cluster.object.WorkloadHostPaths;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.situation.NamespaceScope;
 import dev.holdfast.dryrun.situation.Situation;
@@ -15,8 +15,8 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.Unread;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
@@ -52,14 +52,7 @@ public record SituationInputs(
     }
 
     private Situation of(ClusterView judged, List<Preset> presets) {
-        List<ListedFact> hostPaths =
-                everyPod
-                        ? DeploymentHostPaths.among(
-                                resources
-                                        .in(PresetResources.Kind.DEPLOYMENT, "")
-                                        .orElse(Map.of())
-                                        .values())
-                        : List.of();
+        List<ListedFact> hostPaths = everyPod ? hostPathFacts() : List.of();
         return new Situation(
                 hostPaths.isEmpty() ? judged : judged.apply(new Change.ListedPut(hostPaths)),
                 presets,
@@ -69,6 +62,18 @@ public record SituationInputs(
                 unread,
                 budgets,
                 coverage);
+    }
+
+    private List<ListedFact> hostPathFacts() {
+        List<ListedFact> facts = new ArrayList<>();
+        for (PresetResources.Kind kind : PresetResources.Kind.WITH_HOST_PATHS) {
+            resources
+                    .in(kind, "")
+                    .ifPresentOrElse(
+                            all -> facts.addAll(WorkloadHostPaths.among(all.values())),
+                            () -> facts.add(new ListedFact.UnlistedWorkloads(kind.resource())));
+        }
+        return facts;
     }
 
     /**

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.cluster.document.Field;
 import dev.holdfast.cluster.object.PodReader;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState.Drained;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,6 +89,7 @@ final class DrainObjectsTest {
 
     private static List<String> lacking(String metadata, String phase) {
         return KubectlFlags.lacking(
+                ClusterView.EMPTY,
                 List.of(
                         PodReader.read(
                                 object(

@@ -22,6 +22,7 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.view.NodeState.Drained;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.pod.PodMounts;
 import dev.holdfast.view.pod.PodResources;
 import java.time.Duration;
 import java.time.Instant;
@@ -346,7 +347,7 @@ final class FakeCluster implements DrainCluster, DrainJournal, NodeCommands {
                                         List.of(),
                                         List.of(),
                                         pod.needs.storesInPod(),
-                                        true,
+                                        new PodMounts(Set.of("data"), Map.of()),
                                         pod.needs.priority(),
                                         List.of(),
                                         Set.of(),

@@ -76,7 +76,8 @@ final class SimulatedMember implements MemberApi {
                                 Optional.empty(),
                                 false,
                                 Optional.empty(),
-                                parallel)));
+                                parallel,
+                                0)));
     }
 
     private static List<PodState.Mount> mounts(String pod) {

@@ -9,7 +9,6 @@ import dev.holdfast.presets.facts.RestartCautions;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.Durability;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import java.time.Duration;
@@ -88,13 +87,6 @@ final class DefaultMoves {
                         Primaries.doubtAbout(view, pod).stream(),
                         new RestartCautions(view, resources, unready, /* namesOthers= */ false)
                                 .of(pod, move.to()::contains).stream(),
-                        Stream.of(
-                                        "its emptyDir would be deleted, and no preset says that its data is in a PVC")
-                                .filter(_ ->
-                                        pod.needs().emptyDir()
-                                                && Durability.of(view, pod)
-                                                        .dataDirectories()
-                                                        .isEmpty()),
                         Stream.of("its Deployment was not read, and may opt out")
                                 .filter(_ ->
                                         pod.deployment().isPresent()

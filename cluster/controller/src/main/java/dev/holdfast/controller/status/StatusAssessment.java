@@ -22,6 +22,7 @@ import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.Severity;
 import dev.holdfast.replica.FormerMembers;
 import dev.holdfast.replica.RoleHealth;
+import dev.holdfast.status.AwaitedMember;
 import dev.holdfast.status.DataDistance;
 import dev.holdfast.status.HeldMembers;
 import dev.holdfast.status.NoPods;
@@ -332,6 +333,7 @@ final class StatusAssessment {
         }
         String next =
                 LeftClaims.of(view, namespace, down)
+                        .or(() -> AwaitedMember.among(view, members.members()))
                         .map(Remedy::action)
                         .or(() ->
                                 down.stream()

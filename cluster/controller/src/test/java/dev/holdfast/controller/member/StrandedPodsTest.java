@@ -33,7 +33,8 @@ final class StrandedPodsTest {
                     Optional.empty(),
                     false,
                     Optional.empty(),
-                    false);
+                    false,
+                    0);
 
     private final List<String> deleted = new ArrayList<>();
     private long seconds = 1000;

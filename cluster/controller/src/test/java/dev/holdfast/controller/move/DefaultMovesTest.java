@@ -11,8 +11,8 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseFacts;
 import dev.holdfast.view.DiskFacts;
 import dev.holdfast.view.Durability;
-import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.pod.PodMounts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -71,11 +71,7 @@ final class DefaultMovesTest {
                                                         Optional.empty(),
                                                         List.of("/data"),
                                                         Optional.empty())));
-        story.put(
-                new Change.FactsPut(
-                        "db",
-                        DatabaseFacts.NONE.with(
-                                new DiskFacts(members, Set.of(), Set.of(), Map.of(), Set.of()))));
+        story.put(new Change.FactsPut("db", DatabaseFacts.NONE.with(DiskFacts.of(members))));
     }
 
     @Test
@@ -159,35 +155,18 @@ final class DefaultMovesTest {
         assertThat(moved()).containsExactly("db-0");
     }
 
-    @Test
-    void anEmptyDirIsAnObstacleUnlessAPresetKnowsTheDatabase() {
+    @ParameterizedTest
+    @CsvSource({"/tmp, true", "/data, false"})
+    void anEmptyDirIsAnObstacleOnlyIfItHasTheData(String path, boolean moves) {
         crowded();
+        PodMounts mounts = new PodMounts(Set.of("volume"), Map.of("volume", List.of(path)));
         story.pods()
                 .forEach(pod ->
-                        story.edit(
-                                pod.name(),
-                                fields ->
-                                        fields.needs =
-                                                new PodNeeds(
-                                                        Map.of(),
-                                                        List.of(),
-                                                        List.of(),
-                                                        false,
-                                                        List.of(),
-                                                        List.of(),
-                                                        false,
-                                                        true,
-                                                        fields.needs.priority(),
-                                                        List.of(),
-                                                        Set.of(),
-                                                        fields.needs.resources())));
-        story.run(HOUR);
-        assertThat(story.note().message()).contains("its emptyDir would be deleted");
-
+                        story.edit(pod.name(), fields -> fields.needs = fields.needs.with(mounts)));
         describe(_ -> false, Durability.Writes.BY_QUORUM);
         story.run(HOUR);
 
-        assertThat(moved()).containsExactly("db-0");
+        assertThat(moved()).isEqualTo(moves ? List.of("db-0") : List.of());
     }
 
     @Test

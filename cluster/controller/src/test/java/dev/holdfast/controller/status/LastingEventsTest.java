@@ -102,7 +102,8 @@ final class LastingEventsTest extends StatusScene {
                         Role.Members.of("1"),
                         false,
                         Optional.empty(),
-                        false);
+                        false,
+                        0);
         ClusterView held =
                 atRisk.apply(new Change.StatefulSetPut(ordered)).apply(new Change.PodPut(member));
         at(0, atRisk);

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.holdfast.cluster.document.Field;
 import dev.holdfast.cluster.document.SharedValues;
 import dev.holdfast.cluster.document.TracedTree;
-import dev.holdfast.cluster.object.DeploymentHostPaths;
+import dev.holdfast.cluster.object.WorkloadHostPaths;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.kube.ObjectTree;
 import dev.holdfast.policy.WellKnown;
@@ -37,7 +37,10 @@ final class ObjectStore {
     /** Stores an object, and returns whether anything that presets read has changed. */
     synchronized boolean put(Map<?, ?> object) {
         ObjectId id = ObjectId.of(object);
-        Map<?, ?> read = id.is("apps", "Deployment") ? deployment(id, object) : reduced(object);
+        Map<?, ?> read =
+                id.is("apps", "Deployment") || id.is("batch", "CronJob")
+                        ? workload(id, object)
+                        : reduced(object);
         SortedMap<String, Map<?, ?>> its =
                 objects.computeIfAbsent(id.namespace(), _ -> new TreeMap<>());
         @Nullable Map<?, ?> before = its.get(id.name());
@@ -51,42 +54,42 @@ final class ObjectStore {
     }
 
     /**
-     * Reduces a Deployment to its replica count, and Holdfast's annotations and labels. Nothing
-     * else is read, and a large cluster has tens of thousands.
+     * Reduces a Deployment or a CronJob to its replica count, Holdfast's annotations and labels,
+     * and what tells of its hostPaths. Nothing else is read, and a large cluster has tens of
+     * thousands.
      */
-    private static Map<?, ?> deployment(ObjectId id, Map<?, ?> object) {
-        Field root = Field.root(object);
+    private static Map<?, ?> workload(ObjectId id, Map<?, ?> object) {
+        Field metadata = Field.root(object).at("metadata");
+        Map<String, Object> kept =
+                new HashMap<>(
+                        Map.of(
+                                "namespace", SharedValues.of(id.namespace()),
+                                "name", id.name(),
+                                "annotations", own(metadata.at("annotations")),
+                                "labels", own(metadata.at("labels"))));
+        if (WorkloadHostPaths.hasAny(object)) {
+            metadata.at("creationTimestamp")
+                    .nonEmptyText()
+                    .ifPresent(time -> kept.put("creationTimestamp", time));
+        }
         return Map.of(
-                "apiVersion",
-                "apps/v1",
-                "kind",
-                "Deployment",
-                "metadata",
-                Map.of(
-                        "namespace",
-                        SharedValues.of(id.namespace()),
-                        "name",
-                        id.name(),
-                        "annotations",
-                        own(root.at("metadata").at("annotations")),
-                        "labels",
-                        own(root.at("metadata").at("labels"))),
-                "spec",
-                spec(object));
+                "apiVersion", SharedValues.of(id.group() + "/v1"),
+                "kind", SharedValues.of(id.kind()),
+                "metadata", Map.copyOf(kept),
+                "spec", spec(object));
     }
 
-    private static Map<?, ?> spec(Map<?, ?> deployment) {
-        Object replicas = Field.root(deployment).at("spec").at("replicas").number(1);
-        if (!DeploymentHostPaths.hasAny(deployment)) {
+    private static Map<?, ?> spec(Map<?, ?> workload) {
+        Object replicas = Field.root(workload).at("spec").at("replicas").number(1);
+        if (!WorkloadHostPaths.hasAny(workload)) {
             return SharedValues.of(Map.of("replicas", replicas));
         }
-        TracedTree traced = new TracedTree(deployment);
-        var _ = DeploymentHostPaths.read(traced.object());
-        return Map.of(
-                "replicas",
-                replicas,
-                "template",
-                requireNonNull(Field.root(traced.copy()).at("spec").at("template").value()));
+        TracedTree traced = new TracedTree(workload);
+        var _ = WorkloadHostPaths.read(traced.object());
+        Map<Object, Object> spec =
+                new HashMap<>((Map<?, ?>) requireNonNull(traced.copy().get("spec")));
+        spec.put("replicas", replicas);
+        return Map.copyOf(spec);
     }
 
     private static Map<String, String> own(Field entries) {

@@ -16,10 +16,15 @@ public enum HostPaths {
     /** The pod has a claim, so its placement and its goals depend on no hostPath volume. */
     NONE,
     /**
-     * No hostPath volume holds data, unless a policy selects the pod as a member of a database.
-     * Most pods with this kind of controller, such as a DaemonSet, are agents.
+     * No hostPath volume of a static pod holds data, unless a policy selects the pod as a member of
+     * a database.
      */
     OF_MEMBERS,
+    /**
+     * As {@link #OF_MEMBERS} for a DaemonSet that is an agent, because it also mounts a system
+     * directory, a socket or a device that is no disk. For any other, as {@link #OF_OTHERS}.
+     */
+    OF_DAEMONS,
 
     /**
      * As {@link #OWN}, but the hostPaths of an operator's or a Job's pod do not make it a database.
@@ -39,6 +44,7 @@ public enum HostPaths {
             List.of(
                     "/etc/",
                     "/lib/",
+                    "/opt/cni/",
                     "/proc/",
                     "/run/",
                     "/sys/",
@@ -61,6 +67,17 @@ public enum HostPaths {
             Pattern.compile(
                     ".*/kubelet/+((plugins|pods|device-plugins|pod-resources)/.*)?|.*/plugins_registry/.*|.*/plugins/([^/]*\\.)?(csi|driver)[.-][^/]*\\.[^/]+/.*");
 
+    /**
+     * Applications keep data in directories that they create there, such as {@code /etc/pihole}.
+     */
+    private static final Pattern OF_APPLICATIONS =
+            Pattern.compile("/(etc(?!/(cni|kubernetes|systemd|iscsi)/)|usr/src)/[^/].*");
+
+    /** Any application may mount these, so they do not make a DaemonSet an agent. */
+    private static final Pattern OF_ANY_POD =
+            Pattern.compile(
+                    "/etc/(localtime|timezone|ssl|pki|ca-certificates)/.*|/usr/share/(zoneinfo|ca-certificates)/.*|/dev/((sd|vd|xvd|hd|nvme|mmcblk|md|dm-|loop)[^/]*|disk|mapper|shm)/.*");
+
     /** Nobody keeps data there who also has a claim. */
     private static final Pattern SCRATCH =
             Pattern.compile("(/var)?/tmp/+|/var/crash/.*|/dev/shm/+");
@@ -74,7 +91,8 @@ public enum HostPaths {
         return switch (owner) {
             case "StatefulSet" -> ALL;
             case "ReplicaSet", "" -> OWN;
-            case "DaemonSet", "Node" -> OF_MEMBERS;
+            case "DaemonSet" -> OF_DAEMONS;
+            case "Node" -> OF_MEMBERS;
             default -> OF_OTHERS;
         };
     }
@@ -95,11 +113,19 @@ public enum HostPaths {
         if (this == NONE) {
             return List.of();
         }
-        List<Field> volumes =
+        List<Field> all =
                 spec.at("volumes").items().stream()
+                        .filter(volume -> volume.at("hostPath").isPresent())
+                        .toList();
+        boolean isAgent =
+                this == OF_MEMBERS
+                        || (this == OF_DAEMONS
+                                && all.stream().anyMatch(volume -> marksAgent(spec, volume)));
+        List<Field> volumes =
+                all.stream()
                         .filter(volume ->
-                                volume.at("hostPath").isPresent()
-                                        && !isIgnored(directory(volume), hasClaims))
+                                !isIgnored(directory(volume), hasClaims)
+                                        || (!isAgent && isOfApplication(spec, volume)))
                         .toList();
         boolean hasOtherStorage =
                 hasClaims
@@ -113,9 +139,38 @@ public enum HostPaths {
                                 volume.at("hostPath").at("path").text(),
                                 volume.at("name").text(),
                                 isWritable(spec, volume) && !(isDevice(volume) && hasOtherStorage),
-                                this == OF_MEMBERS || (this != ALL && isDevice(volume)),
-                                writers(spec, volume)))
+                                isAgent || (this != ALL && isDevice(volume)),
+                                writers(spec, volume),
+                                !isAgent && !isWritable(spec, volume) && mayBeDirectory(volume)))
                 .toList();
+    }
+
+    private static boolean marksAgent(Field spec, Field volume) {
+        String path = directory(volume);
+        return (isSocket(volume) || isDevice(volume) || isIgnored(path, false))
+                && !OF_ANY_POD.matcher(path).matches()
+                && !isOfApplication(spec, volume);
+    }
+
+    private static boolean isOfApplication(Field spec, Field volume) {
+        return type(volume).equals("DirectoryOrCreate")
+                && OF_APPLICATIONS.matcher(directory(volume)).matches()
+                && !OF_ANY_POD.matcher(directory(volume)).matches()
+                && isWritable(spec, volume);
+    }
+
+    private static boolean mayBeDirectory(Field volume) {
+        return (type(volume).isEmpty() || type(volume).startsWith("Directory"))
+                && !isSocket(volume)
+                && !isDevice(volume);
+    }
+
+    private static boolean isSocket(Field volume) {
+        return type(volume).equals("Socket") || directory(volume).endsWith(".sock/");
+    }
+
+    private static String type(Field volume) {
+        return volume.at("hostPath").at("type").text();
     }
 
     /** Returns a volume's path on the node, with a slash appended. */
@@ -152,7 +207,7 @@ public enum HostPaths {
     }
 
     private static boolean isWritable(Field spec, Field volume) {
-        if (volume.at("hostPath").at("type").text().equals("Socket")) {
+        if (isSocket(volume)) {
             return false;
         }
         List<Field> mounts =

@@ -108,7 +108,7 @@ public final class NeedsReader {
                         spread,
                         hostVolumes,
                         storesInPod,
-                        hasVolume(spec, "emptyDir"),
+                        MountsReader.read(spec, Set.of()),
                         new PodNeeds.Priority(
                                 spec.at("priority").number(0),
                                 !spec.at("preemptionPolicy").text().equals("Never")),

@@ -61,7 +61,6 @@ Pod.spec.containers imagePullPolicy lifecycle
 Pod.spec.containers livenessProbe readinessProbe securityContext startupProbe
 Pod.spec.containers terminationMessagePath terminationMessagePolicy
 Pod.spec.containers.ports name
-Pod.spec.containers.volumeMounts mountPath
 Pod.spec.initContainers args command env envFrom securityContext volumeMounts
 Pod.spec.volumes.projected.sources downwardAPI secret serviceAccountToken
 Pod.spec.tolerations tolerationSeconds

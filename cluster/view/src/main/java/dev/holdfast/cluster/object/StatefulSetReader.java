@@ -11,9 +11,11 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatefulSetState;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Reads an apps/v1 StatefulSet, with a template of the pods and claims that its controller makes.
@@ -43,8 +45,10 @@ public final class StatefulSetReader {
         PodState template = read.node().map(read.madeAnew()::namingNode).orElse(read);
         List<PodState.Mount> mounts = new ArrayList<>(template.claims());
         List<String> notModelled = new ArrayList<>(template.needs().notModelled());
+        Set<String> templateNames = new HashSet<>();
         for (Field claim : claimTemplates) {
             String volume = claim.at("metadata").at("name").requiredText();
+            templateNames.add(volume);
             Map<String, String> labels = new HashMap<>(claim.at("metadata").at("labels").texts());
             // The controller adds the selector's labels to each claim.
             labels.putAll(spec.at("selector").at("matchLabels").texts());
@@ -87,7 +91,8 @@ public final class StatefulSetReader {
                                             spec.at("template").at("spec"), !mounts.isEmpty()),
                                     // A pod with a claim is taken to keep its data there.
                                     needs.storesInPod() && mounts.isEmpty(),
-                                    needs.emptyDir(),
+                                    MountsReader.read(
+                                            spec.at("template").at("spec"), templateNames),
                                     needs.priority(),
                                     needs.affinity(),
                                     needs.hostPorts(),
@@ -103,7 +108,8 @@ public final class StatefulSetReader {
                         .filter(owner -> owner.at("controller").flag())
                         .map(owner -> owner.at("kind").text())
                         .findFirst(),
-                isParallel(statefulSet));
+                isParallel(statefulSet),
+                Metadata.seconds(statefulSet.at("metadata").at("creationTimestamp")));
     }
 
     /**

@@ -250,12 +250,6 @@ final class OperatorPlan {
         if (otherMounts) {
             update.changesClaims();
             template.claims().forEach(claim -> claims.add(claim, made.name()));
-            has.stream()
-                    .filter(claim -> !claimsOf(made).contains(claim))
-                    .forEach(claim ->
-                            unknown(
-                                    "%s would no longer have its data in PVC %s"
-                                            .formatted(now.key(), claim)));
         }
         if (change.storage() && !update.stopsAll()) {
             template.claims().forEach(claim -> claims.checkSize(claim, made.name()));

@@ -87,7 +87,8 @@ final class Discovery {
         ReportedRoles reported = new ReportedRoles(judged.with(removalOfStandIns));
         judged.replaceAssumptions(reported);
         addHealthAndDependencies(databases);
-        new DiskFactsStep(judged, resources).run(pods, databases, dataPods, mode.consent());
+        new DiskFactsStep(judged, resources, annotations)
+                .run(pods, databases, dataPods, mode.consent());
 
         // A role's evidence includes that of its dependencies, so it needs a preliminary result.
         Set<String> askable = policiesWithReporter(databases);

@@ -4,6 +4,7 @@ import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.facts.DrainConsent;
 import dev.holdfast.presets.facts.WorkloadAnnotation;
 import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.presets.recognition.DataAnnotations;
 import dev.holdfast.presets.recognition.DatabaseSettings;
 import dev.holdfast.presets.recognition.RecognisedDatabase;
 import dev.holdfast.view.Change;
@@ -36,13 +37,17 @@ final class DiskFactsStep {
 
         final Map<String, Set<String>> withoutData = new HashMap<>();
         final Set<String> acceptedLoss = new HashSet<>();
+        final Set<String> disposable = new HashSet<>();
+        final Map<String, Long> trusted = new HashMap<>();
     }
 
     private final JudgedView judged;
     private final PresetResources resources;
+    private final DataAnnotations annotations;
     private final Map<String, Found> byNamespace = new HashMap<>();
 
-    DiskFactsStep(JudgedView judged, PresetResources resources) {
+    DiskFactsStep(JudgedView judged, PresetResources resources, DataAnnotations annotations) {
+        this.annotations = annotations;
         this.judged = judged;
         this.resources = resources;
     }
@@ -57,6 +62,11 @@ final class DiskFactsStep {
             int slash = key.indexOf('/');
             in(key.substring(0, slash)).acceptedLoss.add(key.substring(slash + 1));
         }
+        consent.trusted()
+                .forEach((key, until) -> {
+                    int slash = key.indexOf('/');
+                    in(key.substring(0, slash)).trusted.put(key.substring(slash + 1), until);
+                });
         databases.forEach(this::addDurability);
         pods.forEach(this::addMember);
         databases.forEach(this::addScratch);
@@ -75,7 +85,9 @@ final class DiskFactsStep {
                                                         found.unfilledClaims,
                                                         found.storedOutside,
                                                         found.withoutData,
-                                                        found.acceptedLoss)))));
+                                                        found.acceptedLoss,
+                                                        found.disposable,
+                                                        found.trusted)))));
     }
 
     private void addDurability(RecognisedDatabase database) {
@@ -85,9 +97,21 @@ final class DiskFactsStep {
                     .members
                     .put(
                             pod.name(),
-                            new PresetDurability(database.preset(), settings.of(List.of(pod)))
-                                    .with(reporterOf(pod)));
+                            new PresetDurability(database.preset(), pod, settings.of(List.of(pod)))
+                                    .with(reporterOf(pod), statedCopies(pod)));
         }
+    }
+
+    /**
+     * A written policy may be the unedited output of {@code holdfast init}, so it proves no number.
+     */
+    private PresetDurability.Copies statedCopies(PodState pod) {
+        if (annotations.statesCopies(pod)) {
+            return PresetDurability.Copies.BY_ANNOTATION;
+        }
+        return judged.policiesOf(pod).stream().allMatch(policy -> policy.policy().generated())
+                ? PresetDurability.Copies.BY_GENERATED_POLICY
+                : PresetDurability.Copies.BY_WRITTEN_POLICY;
     }
 
     /** Adds what holds for a member of any software, after the facts of presets. */
@@ -117,23 +141,24 @@ final class DiskFactsStep {
                 .scratch()
                 .ifPresent(scratch ->
                         database.pods()
-                                .forEach(pod ->
-                                        markWithoutData(
-                                                pod,
-                                                volume ->
-                                                        scratch.matcher(volume.path()).matches()
-                                                                || scratch.matcher(volume.name())
-                                                                        .matches())));
+                                .forEach(pod -> markScratch(pod, scratch.asMatchPredicate())));
+    }
+
+    private void markScratch(PodState pod, Predicate<String> scratch) {
+        markWithoutData(pod, volume -> scratch.test(volume.path()) || scratch.test(volume.name()));
+        pod.needs().mounts().emptyDirs().stream()
+                .filter(scratch)
+                .forEach(name -> markWithoutData(pod, name));
     }
 
     private void markWithoutData(PodState pod, Predicate<HostPathVolume> volumes) {
         pod.needs().hostVolumes().stream()
                 .filter(volumes)
-                .forEach(volume ->
-                        beside(pod)
-                                .withoutData
-                                .computeIfAbsent(pod.name(), _ -> new HashSet<>())
-                                .add(volume.path()));
+                .forEach(volume -> markWithoutData(pod, volume.path()));
+    }
+
+    private void markWithoutData(PodState pod, String volume) {
+        beside(pod).withoutData.computeIfAbsent(pod.name(), _ -> new HashSet<>()).add(volume);
     }
 
     private void addHostPaths(PodState pod, HarmlessHostPaths harmless) {
@@ -146,6 +171,7 @@ final class DiskFactsStep {
             beside(pod).storedOutside.add(pod.name());
         } else if (harmless.areAllOf(pod)) {
             markWithoutData(pod, HostPathVolume::hasData);
+            beside(pod).disposable.add(pod.name());
         }
     }
 

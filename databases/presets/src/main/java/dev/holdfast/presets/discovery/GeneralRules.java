@@ -31,7 +31,7 @@ public final class GeneralRules {
 
     static final String ROLE = Role.DEFAULT_NAME;
 
-    public static final String MAJORITY = "majority";
+    public static final String MAJORITY = DataAnnotations.MAJORITY;
     public static final String ONE_COPY = DataAnnotations.ONE_COPY;
     private static final String VALUES = MAJORITY + ", " + ONE_COPY + " or " + DataAnnotations.NONE;
 

@@ -5,11 +5,15 @@ import dev.holdfast.presets.expression.Expression;
 import dev.holdfast.presets.expression.ExpressionNames;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.ReportSection;
+import dev.holdfast.presets.format.SettingSource;
 import dev.holdfast.view.Durability;
 import dev.holdfast.view.Durability.Query;
+import dev.holdfast.view.PodState;
 import dev.holdfast.view.ReportState;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Evaluates what a preset says about the {@link Durability} of one member. A condition that cannot
@@ -17,13 +21,21 @@ import java.util.Set;
  *
  * @param member gives the values of the preset's names for that member
  */
-record PresetDurability(Preset preset, ExpressionNames member) {
+record PresetDurability(Preset preset, PodState pod, ExpressionNames member) {
+
+    /** Who says how many copies the member's data has. */
+    enum Copies {
+        BY_ANNOTATION,
+        BY_GENERATED_POLICY,
+        BY_WRITTEN_POLICY
+    }
+
     /**
      * Returns the member's facts.
      *
      * @param reporter the value of its annotation {@link WellKnown#REPORTER}
      */
-    Durability with(Optional<String> reporter) {
+    Durability with(Optional<String> reporter, Copies stated) {
         Preset.Writes writes = preset.writes().orElse(Preset.Writes.BY_ROLES);
         Optional<String> queriedBy = reporter.or(this::ownReporter);
         boolean resyncs = preset.unfilled().filter(this::isFalse).isPresent();
@@ -33,7 +45,7 @@ record PresetDurability(Preset preset, ExpressionNames member) {
                         .filter(_ -> !resyncs)
                         .flatMap(time -> time.value(member))
                         .flatMap(Retention::seconds),
-                writes.fixedCopies().map(this::isTrue),
+                fixedCopies(writes, stated),
                 kindOf(writes),
                 writes.primary()
                         .or(() -> preset.promotion().map(Preset.Promotes::primary))
@@ -49,6 +61,56 @@ record PresetDurability(Preset preset, ExpressionNames member) {
                         .findFirst(),
                 preset.dataDirectories(),
                 preset.afterEmptying());
+    }
+
+    private Optional<Boolean> fixedCopies(Preset.Writes writes, Copies stated) {
+        Optional<Boolean> said = writes.fixedCopies().map(this::isTrue);
+        return switch (stated) {
+            case BY_ANNOTATION -> Optional.of(true);
+            // Its roles are those of the preset.
+            case BY_GENERATED_POLICY -> said;
+            case BY_WRITTEN_POLICY ->
+                    said.or(() ->
+                            Optional.of(
+                                    preset.roles().stream()
+                                            .noneMatch(
+                                                    role -> spreadsPieces(role) && mayHave(role))));
+        };
+    }
+
+    /**
+     * Whether the database chooses the members for each piece of data, by default or by a setting.
+     */
+    private static boolean spreadsPieces(Preset.PresetRole role) {
+        return Stream.concat(
+                        Stream.of(role.role()),
+                        role.read().stream()
+                                .flatMap(reading ->
+                                        Stream.concat(
+                                                Stream.of(reading.otherwise()),
+                                                reading.from().stream().map(SettingSource::role))))
+                .anyMatch(fields ->
+                        fields.get("replication") instanceof Map<?, ?> its
+                                && "Any".equals(its.get("by")));
+    }
+
+    /**
+     * Whether the pod may have a role. Only a label that it has with another value rules one out.
+     */
+    private boolean mayHave(Preset.PresetRole role) {
+        if (role.members().filter(this::isFalse).isPresent()) {
+            return false;
+        }
+        return !(role.role().get("selector") instanceof Map<?, ?> selector
+                        && selector.get("matchLabels") instanceof Map<?, ?> wanted)
+                || wanted.entrySet().stream()
+                        .allMatch(label -> {
+                            String value = String.valueOf(label.getValue());
+                            return value.contains("<")
+                                    || pod.labels()
+                                            .getOrDefault(String.valueOf(label.getKey()), value)
+                                            .equals(value);
+                        });
     }
 
     private Optional<String> ownReporter() {

@@ -81,12 +81,18 @@ public final class ReadSettings {
                     var found = resources.in(kind, namespace);
                     if (found.isEmpty()) {
                         unlisted.add(namespace + "/" + kind.resource());
-                    } else if (!kind.equals(PresetResources.Kind.DEPLOYMENT)
+                    } else if (!PresetResources.Kind.WITH_HOST_PATHS.contains(kind)
                             && resources.mayLack(kind, namespace)) {
                         unlisted.add(namespace + "/" + kind.resource() + IN_PART);
                     }
                     return found;
                 };
+        // A dump must say so if a workload that may have left a hostPath could not be listed.
+        PresetResources.Kind.WITH_HOST_PATHS.stream()
+                .filter(_ -> view.hasEveryPod())
+                .forEach(kind -> {
+                    var _ = this.resources.in(kind, "");
+                });
         List<PodState> all = view.allPods();
         all.removeIf(pod -> !PolicyMembers.counts(pod));
         // Stopped databases count too. Each StatefulSet is represented by its first pod, whose

@@ -37,8 +37,8 @@ import java.util.stream.Stream;
  * @param writes where the database's data is when it has acknowledged a write
  * @param dataDirectories where the software keeps its data in a container
  * @param afterEmptying for people: the step that a member needs when it starts on an empty disk
- * @param scratch a regular expression for the paths or volume names of hostPaths that hold no data,
- *     such as logs
+ * @param scratch a regular expression for the paths or volume names of hostPaths, and the names of
+ *     emptyDirs, that hold no data, such as logs
  * @param down members that are Ready and do not serve
  * @param out members that are down, and whose data the others have taken over
  * @param doubts what is wrong at the moment, so that no answer is yes

@@ -60,6 +60,12 @@ public interface PresetResources {
         /** Deployments, whose annotation may say what their data needs. */
         public static final Kind DEPLOYMENT = new Kind("apps", "Deployment", "deployments");
 
+        /** CronJobs, whose pods may have left data in hostPaths. */
+        public static final Kind CRON_JOB = new Kind("batch", "CronJob", "cronjobs");
+
+        /** The workloads that may have data on a node without a pod that shows it. */
+        public static final List<Kind> WITH_HOST_PATHS = List.of(DEPLOYMENT, CRON_JOB);
+
         /** As kubectl names it, for example {@code kafkas.kafka.strimzi.io}. */
         public String resource() {
             return group.isEmpty() ? plural : plural + "." + group;

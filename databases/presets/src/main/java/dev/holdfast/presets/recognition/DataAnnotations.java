@@ -21,6 +21,9 @@ public final class DataAnnotations {
     /** The value for a workload whose data nobody would miss. */
     public static final String NONE = "none";
 
+    /** The value for a workload that needs most of its pods. */
+    public static final String MAJORITY = "majority";
+
     /** The value for a workload that works with any one of its pods. */
     public static final String ONE_COPY = "one-copy";
 
@@ -42,6 +45,11 @@ public final class DataAnnotations {
 
     public boolean has(PodState pod) {
         return words.containsKey(pod.key());
+    }
+
+    /** Whether a pod's annotation says that each member has all data. */
+    public boolean statesCopies(PodState pod) {
+        return Set.of(MAJORITY, ONE_COPY).contains(words.getOrDefault(pod.key(), NONE));
     }
 
     /** The different values that some pods have, sorted. */

@@ -272,7 +272,8 @@ final class GenerationTest {
                                     Optional.empty(),
                                     false,
                                     Optional.of("CassandraDatacenter"),
-                                    true)));
+                                    true,
+                                    0)));
             db.lose(rack + "-0");
             cluster.claim("data-" + rack + "-0", Map.of(), Optional.empty());
             assertThat(db.keep()).isZero();

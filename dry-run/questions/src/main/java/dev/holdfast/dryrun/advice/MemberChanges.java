@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNullElse;
 import dev.holdfast.dryrun.advice.AdviceStep.Action;
 import dev.holdfast.dryrun.advice.AdviceTrial.Option;
 import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.members.DataLoss;
+import dev.holdfast.eviction.members.DataStep;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.eviction.members.MembersProof;
 import dev.holdfast.eviction.members.ProvingMembers;
@@ -123,7 +125,7 @@ final class MemberChanges {
         return !trial.isPrimary(pod)
                 && MisplacedDisk.besideWhom(trial.view(), pod).isPresent()
                 && places.of(trial.view(), pod).best().isEmpty()
-                && ProvingMembers.of(trial.view(), pod, Optional.empty(), places.now()).stream()
+                && ProvingMembers.of(trial.view(), pod, DataStep.NEW_CLAIMS, places.now()).stream()
                         .allMatch(proof ->
                                 proof instanceof MembersProof.Proven
                                         || proof instanceof MembersProof.Unconfirmed
@@ -268,7 +270,7 @@ final class MemberChanges {
         }
         @Nullable NodeState node = pod.node().map(name -> trial.view().node(name)).orElse(null);
         if ((Rebuild.waitsForLostDisk(trial.view(), pod) || hasFaulted(trial, pod))
-                && Rebuild.of(trial.view(), pod, places.now()).allowed()) {
+                && Rebuild.of(trial.view(), pod, DataStep.NEW_CLAIMS, places.now()).allowed()) {
             return rebuild(trial, pod).stream();
         }
         if (node == null) {
@@ -330,7 +332,7 @@ final class MemberChanges {
             return Optional.empty();
         }
         // Such a member would start empty.
-        if (pod.ready() && HostData.isOnlyStorage(trial.view(), pod) && !mayGo(trial.view(), pod)) {
+        if (pod.ready() && losesData(trial, pod) && !mayGo(trial.view(), pod)) {
             return Optional.empty();
         }
         return where.best()
@@ -392,17 +394,32 @@ final class MemberChanges {
 
     private static AdviceStep step(AdviceTrial trial, Action action, PodState pod, NodeState to) {
         String zone = AdvicePlaces.zone(trial.policy().policy().spec().domains(), to);
-        List<String> left =
+        List<DataLoss> lost =
                 pod.node().isEmpty() || pod.isOn(to.name())
                         ? List.of()
-                        : HostData.of(trial.view(), pod);
-        String note =
-                left.isEmpty()
-                        ? zone
-                        : (zone.isEmpty() ? "" : zone + "; ")
-                                + "the data in its hostPath %s stays on %s"
-                                        .formatted(Wording.names(left), pod.node().orElseThrow());
+                        : DataLoss.of(trial.view(), pod, DataStep.MOVE);
+        List<String> notes = new ArrayList<>(zone.isEmpty() ? List.of() : List.of(zone));
+        namesOf(lost, DataLoss.Kind.HOST_PATH)
+                .ifPresent(paths ->
+                        notes.add(
+                                "the data in its hostPath %s stays on %s"
+                                        .formatted(paths, pod.node().orElseThrow())));
+        namesOf(lost, DataLoss.Kind.EMPTY_DIR)
+                .ifPresent(names ->
+                        notes.add("the data in its emptyDir %s is deleted".formatted(names)));
+        String note = String.join("; ", notes);
         return new AdviceStep(action, pod.name(), pod.node().orElse(""), to.name(), note);
+    }
+
+    private static Optional<String> namesOf(List<DataLoss> lost, DataLoss.Kind kind) {
+        List<String> names =
+                lost.stream().filter(data -> data.kind() == kind).map(DataLoss::name).toList();
+        return names.isEmpty() ? Optional.empty() : Optional.of(Wording.names(names));
+    }
+
+    private static boolean losesData(AdviceTrial trial, PodState pod) {
+        return DataLoss.of(trial.view(), pod, DataStep.MOVE).stream()
+                .anyMatch(DataLoss::isInVolume);
     }
 
     private static Option run(AdviceStep step, PodState pod, NodeState to) {

@@ -3,6 +3,7 @@ package dev.holdfast.dryrun.advice;
 import dev.holdfast.dryrun.advice.AdviceStep.Action;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.members.DataStep;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.eviction.members.Rebuild;
 import dev.holdfast.fit.NodeFit;
@@ -166,7 +167,7 @@ final class MoveAdvice {
      */
     private static Optional<String> afterCheck(
             MoveCheck check, ClusterView view, PodState pod, Instant now) {
-        List<Reason> reasons = Rebuild.ofDisk(view, pod, now).reasons();
+        List<Reason> reasons = Rebuild.ofDisk(view, pod, DataStep.NEW_CLAIMS, now).reasons();
         if (reasons.isEmpty()
                 || reasons.stream()
                         .anyMatch(reason ->

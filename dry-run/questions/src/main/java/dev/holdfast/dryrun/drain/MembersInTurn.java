@@ -4,6 +4,7 @@ import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.DrainedPods;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.UnfilledMembers;
 import dev.holdfast.eviction.storage.NodeDrain;
 import dev.holdfast.eviction.storage.StorageDrain;
 import dev.holdfast.fit.NodeFit;
@@ -83,6 +84,10 @@ public record MembersInTurn(
         Optional<MembersInTurn> blocked = blockedByOneDatabase(view, remaining, situation);
         if (blocked.isPresent()) {
             return blocked.get();
+        }
+        EvictionAnswer inTurn = new UnfilledMembers(view, now).add(remaining);
+        if (!inTurn.allowed()) {
+            return new MembersInTurn(false, List.of(), List.of(inTurn));
         }
         List<List<PodState>> turns = new ArrayList<>();
         while (!NodeDrain.together(

@@ -35,6 +35,8 @@ final class NodeChecks {
      */
     private static final long MOST_LOOKS = 500_000;
 
+    private static final String NO_DATABASE = "No database runs there.";
+
     private final Situation situation;
     private final Databases databases;
     private final ClusterView view;
@@ -129,6 +131,10 @@ final class NodeChecks {
                                 nodes.stream().flatMap(node -> running.on(node).stream()).toList(),
                                 members,
                                 stopped));
+        // A database may have a disk there while it has no pod there.
+        if (members.isEmpty() && found.verdict().kind() == DrainAssessor.Kind.DATA_AT_RISK) {
+            notes.remove(NO_DATABASE);
+        }
         nodes.forEach(node ->
                 assessor.holds()
                         .operators()
@@ -237,7 +243,7 @@ final class NodeChecks {
             return "No member of a policy runs there.";
         }
         return situation.everyPod()
-                ? "No database runs there."
+                ? NO_DATABASE
                 : "Among the pods that were read, no database runs there.";
     }
 

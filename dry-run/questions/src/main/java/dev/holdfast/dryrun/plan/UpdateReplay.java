@@ -171,6 +171,13 @@ final class UpdateReplay {
         // With OnDelete, the next drain or crash brings the new template.
         PodState old = update.kept().getLast();
         StatefulSetState.of(judged, old)
+                .ifPresent(set ->
+                        UpdateStops.objectToLeftData(
+                                before.view(),
+                                old,
+                                set.pod(old.ordinal().orElseThrow() - set.firstOrdinal()),
+                                objections));
+        StatefulSetState.of(judged, old)
                 .map(set ->
                         PodAdmission.admitted(
                                 judged, set.pod(old.ordinal().orElseThrow() - set.firstOrdinal())))

@@ -3,7 +3,11 @@ package dev.holdfast.dryrun.plan;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
+import dev.holdfast.eviction.members.DataLoss;
+import dev.holdfast.eviction.members.DataStep;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.UnfilledMembers;
+import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.status.Survival;
@@ -64,6 +68,9 @@ record UpdateStops(
         Map<PolicyMembers.GroupKey, List<Stops>> byGroup = new LinkedHashMap<>();
         for (UpdateStep step : updates) {
             Stops stops = stopsOf(step);
+            if (leavesData(stops, step)) {
+                continue;
+            }
             if (isSafe(stops, step) && stops.atOnce() > 0) {
                 stops.members.stream()
                         .flatMap(pod ->
@@ -96,6 +103,47 @@ record UpdateStops(
                         .toList());
     }
 
+    /**
+     * Objects if a new pod does not mount a disk with its predecessor's data, whatever others have.
+     */
+    private boolean leavesData(Stops stops, UpdateStep step) {
+        boolean leaves = false;
+        for (PodState pod : stops.members) {
+            leaves |=
+                    step.next().stream()
+                            .filter(next ->
+                                    !step.update().isInPlace() || next.name().equals(pod.name()))
+                            .findFirst()
+                            // An operator adds the mounts itself, so its resource does not show
+                            // them.
+                            .map(next ->
+                                    step.update().controller() == PodUpdate.Controller.OPERATOR
+                                            ? next.with(its ->
+                                                    its.needs =
+                                                            its.needs.with(pod.needs().mounts()))
+                                            : next)
+                            .filter(next -> objectToLeftData(stops.view, pod, next, objections))
+                            .isPresent();
+        }
+        return leaves;
+    }
+
+    /**
+     * Objects to each disk that only the new template takes from a pod, and returns whether there
+     * is one.
+     */
+    static boolean objectToLeftData(
+            ClusterView view, PodState pod, PodState next, PlanObjections objections) {
+        List<DataLoss> left = new ArrayList<>(DataLoss.of(view, pod, new DataStep.Update(next)));
+        left.removeAll(DataLoss.of(view, pod, DataStep.STOP));
+        left.forEach(data ->
+                objections.doubt(
+                        "%s would no longer have its data in %s".formatted(pod.key(), data.place()),
+                        ToDo.of(
+                                "keep that volume mounted, or copy its data to the new volume first. Do not let a GitOps tool prune it meanwhile")));
+        return !left.isEmpty();
+    }
+
     /** Objects to the first stop that is not safe, and returns whether there is none. */
     private boolean isSafe(Stops stops, UpdateStep step) {
         PodUpdate update = stops.update;
@@ -113,7 +161,8 @@ record UpdateStops(
                             1,
                             (view, now) ->
                                     update.pace().maxUnavailable() == 0
-                                            ? Eviction.ofData(view, pod, List.of(pod), now)
+                                            ? Eviction.ofData(
+                                                    view, List.of(pod), DataStep.STOP, now)
                                             : Eviction.restart(view, pod, now));
             answer.warnings()
                     .forEach(warning -> objections.note("In the update, " + warning + "."));
@@ -121,6 +170,21 @@ record UpdateStops(
                 objections.refuse("the restart of " + pod.key() + " in the update", answer);
                 return false;
             }
+        }
+        EvictionAnswer inTurn =
+                settled(
+                        stops.view,
+                        stops.members.size(),
+                        (view, now) -> new UnfilledMembers(view, now).add(stops.members));
+        if (!inTurn.allowed()) {
+            objections.doubt(
+                    "the update of %s empties its members one after the other: %s"
+                            .formatted(update.key(), inTurn.reasons().getFirst().message()),
+                    ToDo.of(
+                            "move the data to PVCs first. If it may be lost, annotate the workload with "
+                                    + WellKnown.DATA
+                                    + "=none"));
+            return false;
         }
         // A StatefulSet and an operator wait for each pod, whatever data it has.
         Optional<PodState> awaited =

@@ -209,6 +209,16 @@ public final class SurviveText {
             lines.gap().add("", HeldMembers.WARNING).gap();
             held.commands().forEach(lines::command);
             lines.gap().add("", held.effect());
+        } else if (!held.awaited().isEmpty()) {
+            // Without the Node the pod goes, and an OrderedReady StatefulSet makes none while
+            // others are unready.
+            held.awaited()
+                    .forEach(remedy ->
+                            lines.add(
+                                    "",
+                                    "To do: "
+                                            + remedy.action()
+                                            + ". Delete its Node only once another member is Ready."));
         } else if (held.haveOnlyData()) {
             lines.add(
                     "",

@@ -1,6 +1,7 @@
 package dev.holdfast.dryrun.waves;
 
 import dev.holdfast.dryrun.text.NodeNames;
+import dev.holdfast.eviction.members.DataStep;
 import dev.holdfast.eviction.members.MemberDisks;
 import dev.holdfast.eviction.members.ProvingMembers;
 import dev.holdfast.reason.RiskRemedy;
@@ -15,7 +16,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -61,7 +61,8 @@ public record RefilledMembers(int wave, List<String> nodes, String database, boo
     private static List<String> unproven(ClusterView view, PodState pod, Set<String> nodes) {
         return view.facts(pod.namespace()).accepted().lossWithNode().contains(pod.name())
                 ? List.of()
-                : ProvingMembers.of(view, pod, Optional.of(nodes::contains), view.time()).stream()
+                : ProvingMembers.of(view, pod, new DataStep.Replace(nodes::contains), view.time())
+                        .stream()
                         .flatMap(proof -> proof.objection().reasons().stream())
                         .flatMap(reason -> RiskRemedy.TrustDatabase.among(reason.remedies()))
                         .map(RiskRemedy.TrustDatabase::database)

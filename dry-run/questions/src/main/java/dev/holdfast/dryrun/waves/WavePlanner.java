@@ -11,7 +11,9 @@ import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.waves.Waves.Blocked;
 import dev.holdfast.dryrun.waves.Waves.Wave;
 import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.members.DrainedPods;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.UnfilledMembers;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.discovery.Evidence;
@@ -102,6 +104,7 @@ final class WavePlanner {
                                         || !isBlocked(node))
                         .collect(Collectors.toCollection(ArrayList::new));
         keepCopies(nodes);
+        keepUnfilledData(nodes);
         List<WaveDraft> drafts =
                 new ArrayList<>(
                         new WaveSearch(rules, this::isBlocked, WaveSearch.THOROUGH).fewest(nodes));
@@ -171,6 +174,30 @@ final class WavePlanner {
         kept.forEach((node, copies) ->
                 blockersAlone.put(node, Optional.of(WaveBlocker.Degraded.of(copies, onlyLast))));
         nodes.removeIf(node -> kept.containsKey(node.name()));
+    }
+
+    /**
+     * Removes the nodes that must stay, because the earlier ones empty members that their database
+     * does not fill again. A replacement stops for a person instead; see {@link RefilledMembers}.
+     */
+    private void keepUnfilledData(List<CandidateNode> nodes) {
+        UnfilledMembers emptied = new UnfilledMembers(view, situation.now());
+        for (CandidateNode node :
+                options.replace() ? List.<CandidateNode>of() : List.copyOf(nodes)) {
+            List<PodState> unfilled =
+                    emptied.among(
+                            node.members().stream()
+                                    .filter(pod -> !DrainedPods.staysOnNode(pod))
+                                    .toList());
+            EvictionAnswer answer =
+                    unfilled.isEmpty() || isBlocked(node)
+                            ? EvictionAnswer.ALLOWED
+                            : emptied.add(unfilled);
+            if (!answer.allowed()) {
+                blockersAlone.put(node.name(), Optional.of(new WaveBlocker.Data(answer, false)));
+                nodes.remove(node);
+            }
+        }
     }
 
     private boolean isBlocked(CandidateNode node) {

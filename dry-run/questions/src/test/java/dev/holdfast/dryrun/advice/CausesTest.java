@@ -145,7 +145,8 @@ final class CausesTest {
                                 Optional.empty(),
                                 false,
                                 Optional.of("Store"),
-                                true)));
+                                true,
+                                0)));
         assertThat(best().commands()).isEmpty();
         assertThat(best().cautions())
                 .containsExactly(

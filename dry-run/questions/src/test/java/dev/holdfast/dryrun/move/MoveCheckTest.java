@@ -10,7 +10,6 @@ import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.fit.NodeFit;
-import dev.holdfast.move.check.MoveCautions;
 import dev.holdfast.move.check.MoveCheck;
 import dev.holdfast.move.check.MoveDecision;
 import dev.holdfast.move.check.MoveDecision.Cause;
@@ -407,24 +406,27 @@ final class MoveCheckTest {
     }
 
     @Test
-    void anotherRackMembersElsewhereAndClaimsWithoutDataAreNamed() {
+    void anotherRackIsNamed() {
         zonal().enforce("replication: {factor: 3, rack: {domain: zone}}, " + GOAL);
+
         assertThat(cautions()).contains("another rack");
+    }
 
-        cluster.change(NodeState::cordoned, "a1", "a2", "a3")
+    @Test
+    void membersOutsideTheClusterProveNoDisk() {
+        zonal().change(NodeState::cordoned, "a1", "a2", "a3")
                 .enforce("replication: {factor: 5, external: 2}, " + GOAL);
-        assertThat(cautions()).contains("outside this cluster");
 
-        cluster.enforce(THREE + ", volume: {claims: [other]}");
-        assertThat(
-                        new MoveCautions(cluster.view(), cluster.pod("db-0"), NOW)
-                                .ofDeleting(
-                                        List.of(
-                                                requireNonNull(
-                                                        cluster.view().claim("db", "data-db-0")))))
-                .hasSize(2)
-                .last()
-                .asString()
-                .contains("Save first what you need of data-db-0");
+        assertThat(refused(move("db-0"), Cause.CANNOT_REBUILD))
+                .contains("unknown=true", "outside this cluster");
+    }
+
+    @Test
+    void aClaimThatThePolicyDoesNotNameIsNotDeleted() {
+        zonal().change(NodeState::cordoned, "a1", "a2", "a3")
+                .enforce(THREE + ", volume: {claims: [other]}");
+
+        assertThat(refused(move("db-0"), Cause.CANNOT_REBUILD))
+                .contains("unknown=true", "PVC data-db-0");
     }
 }

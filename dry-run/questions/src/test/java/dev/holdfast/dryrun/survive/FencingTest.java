@@ -17,7 +17,7 @@ final class FencingTest {
 
     private static String text(OfNode node) {
         Lines lines = new Lines();
-        SurviveText.fencing(new HeldMembers(List.of(node), Map.of()), lines);
+        SurviveText.fencing(new HeldMembers(List.of(node), Map.of(), List.of()), lines);
         return lines.text();
     }
 

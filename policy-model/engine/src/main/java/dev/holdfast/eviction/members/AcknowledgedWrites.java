@@ -10,12 +10,12 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.Durability;
 import dev.holdfast.view.PodState;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The two conditions under which a member's disk may be destroyed although the database has not
- * said who has its data: the number of copies is known, and each acknowledged write is on a disk
- * that stays.
+ * The two conditions under which a member's data may go although the database has not said who has
+ * its data: the number of copies is known, and each acknowledged write is on a disk that stays.
  *
  * <p>For example, etcd has each write on two of three disks, so one disk may go. A Kafka topic may
  * have a single copy whatever the default is, and the primary of an asynchronous PostgreSQL may
@@ -24,7 +24,10 @@ import java.util.function.Predicate;
  * @param emptied the members whose data is destroyed
  */
 record AcknowledgedWrites(GroupState state, List<PodState> emptied) {
-    /** Whether all data has as many copies as the policy says. A person's policy is believed. */
+    /**
+     * Whether all data has as many copies as the policy says. A preset decides that, and for other
+     * software a person's policy is believed.
+     */
     boolean haveKnownCopies() {
         boolean spreadsPieces =
                 state.context()
@@ -33,9 +36,8 @@ record AcknowledgedWrites(GroupState state, List<PodState> emptied) {
                         .by()
                         .filter(Replication.By.Any::equals)
                         .isPresent();
-        return !state.context().policy().policy().generated()
-                || emptied.stream()
-                        .allMatch(pod -> facts(pod).fixedCopies().orElse(!spreadsPieces));
+        boolean byPolicy = !spreadsPieces || !state.context().policy().policy().generated();
+        return emptied.stream().allMatch(pod -> facts(pod).fixedCopies().orElse(byPolicy));
     }
 
     /**
@@ -45,6 +47,20 @@ record AcknowledgedWrites(GroupState state, List<PodState> emptied) {
      * @param filled tests the members whose disks are known to have resynced
      */
     boolean outlive(Predicate<PodState> stays, Predicate<PodState> filled) {
+        return outlive(stays, filled, state::withDataOn);
+    }
+
+    /**
+     * Whether each acknowledged write is on one of some disks, without members outside the cluster.
+     */
+    boolean outliveHere(Predicate<PodState> disks) {
+        return outlive(disks, _ -> true, state::withDataOnlyOn);
+    }
+
+    private boolean outlive(
+            Predicate<PodState> stays,
+            Predicate<PodState> filled,
+            Function<Predicate<PodState>, GroupBounds> withDataOn) {
         if (emptied.stream().allMatch(this::takesNoSharedWrites)) {
             return true;
         }
@@ -57,7 +73,7 @@ record AcknowledgedWrites(GroupState state, List<PodState> emptied) {
         if (!primaries.isEmpty() && primaries.stream().allMatch(down ? stays : stays.and(filled))) {
             return true;
         }
-        GroupBounds after = state.withDataOn(stays.and(filled));
+        GroupBounds after = withDataOn.apply(stays.and(filled));
         boolean synchronous =
                 emptied.stream()
                         .noneMatch(pod -> facts(pod).writes() == Durability.Writes.ASYNCHRONOUS);

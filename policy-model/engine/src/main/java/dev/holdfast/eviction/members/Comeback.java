@@ -7,8 +7,6 @@ enum Comeback {
     /** On the same node, as after a restart. */
     HERE,
 
-    /** It starts again after an outage of all members that its owner has asked for. */
-    AFTER_OUTAGE,
     /** On another node, after a restart on a node that takes no pods. */
     RESTARTED_ELSEWHERE,
     /** On another node. */

@@ -1,38 +1,33 @@
 package dev.holdfast.eviction.members;
 
-import dev.holdfast.fit.NodeFit;
-import dev.holdfast.policy.Role;
-import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.HostData;
 import dev.holdfast.replica.MemberHistory;
 import dev.holdfast.replica.RoleContext;
+import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
-import java.util.Optional;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells where the members of a replica group keep their data, and so whether it goes with a pod or
- * with a replaced node. {@link DeletedData} judges such a loss.
+ * Applies {@link DataLoss} to one replica group: a witness has none of its data, and only some
+ * groups are in memory. {@link DeletedData} judges such a loss.
  */
 record DataOfMembers(GroupState state) {
-    /** Whether deleting a member's pod deletes data. */
-    boolean goesWith(PodState pod) {
+    /** Returns the data of this group that a member loses in a step. */
+    List<DataLoss> lostIn(DataStep step, PodState pod) {
         if (!state.holdsData(pod)) {
-            return false;
+            return List.of();
         }
-        if (isInMemory() || goesWithNode(pod)) {
-            return true;
-        }
-        Role first = state.context().firstRole(pod);
-        if (first.volume().isAlwaysAvailable() || isOnlyOutside(pod)) {
-            return false;
-        }
-        return pod.claims().isEmpty()
-                ? (!HostData.hasOnlyHostPaths(state.context().view(), pod) || strandsItsData(pod))
-                        && !DrainedPods.isStatic(pod)
-                : DataVolume.of(state.context().view(), first, pod).stream()
-                        .anyMatch(data -> data.goesWith(pod));
+        return DataLoss.of(state.context().view(), state.context().firstRole(pod), pod, step)
+                .stream()
+                .filter(data -> data.kind() != DataLoss.Kind.MEMORY || isInMemory())
+                .toList();
+    }
+
+    /** Whether deleting a member's pod deletes data, or leaves it behind. */
+    boolean goesWith(PodState pod) {
+        return !lostIn(DataStep.STOP, pod).isEmpty() || (state.holdsData(pod) && goesWithNode(pod));
     }
 
     /** Whether a member's data lies only on nodes that are replaced. */
@@ -56,45 +51,25 @@ record DataOfMembers(GroupState state) {
     }
 
     /**
-     * Whether a single pod that is down would start on another node without its hostPath. While the
-     * pod runs, the rule for quorums refuses its eviction anyway.
+     * Whether the pod may have data that a step takes. A disk that is destroyed always may. Any
+     * other data needs a pod that may have served, on a node that may return.
      */
-    private boolean strandsItsData(PodState pod) {
-        return (!pod.ready() || state.context().health().whyDown(pod).isPresent())
-                && state.context().policy().policy().generated()
-                && state.context().role().replication().factor() == 1;
-    }
-
-    /** Whether a member's only storage is a hostPath on a node that would not take it back. */
-    boolean leavesItsHostPath(PodState pod) {
-        return state.holdsData(pod)
-                && pod.claims().isEmpty()
-                && HostData.hasOnlyHostPaths(state.context().view(), pod)
-                && !isOnlyOutside(pod)
-                && pod.node()
-                        .map(state.context().view()::node)
-                        .filter(node -> !NodeFit.isOpenTo(pod, node))
-                        .isPresent();
-    }
-
-    /**
-     * Whether the pod may have data that its eviction deletes. A disk that outlives pods always
-     * may. Data inside a pod needs a pod that may have served, on a node that may return.
-     */
-    boolean isHeldBy(PodState pod) {
-        if (!goesWith(pod)) {
-            return false;
-        }
-        if (goesWithNode(pod)
-                && (!pod.claims().isEmpty()
-                        || HostData.hasOnlyHostPaths(state.context().view(), pod))) {
+    boolean isHeldBy(PodState pod, DataStep step) {
+        ClusterView view = state.context().view();
+        List<DataLoss> lost = lostIn(step, pod);
+        List<DataLoss> destroyed =
+                state.replaced()
+                        .map(nodes -> lostIn(new DataStep.Replace(nodes), pod))
+                        .orElse(List.of());
+        if (destroyed.stream().anyMatch(DataLoss::isOnDisk)
+                || (step instanceof DataStep.Removal
+                        && lost.stream().anyMatch(DataLoss::isOnDisk))) {
             return true;
         }
-        @Nullable NodeState node = pod.node().map(state.context().view()::node).orElse(null);
+        @Nullable NodeState node = pod.node().map(view::node).orElse(null);
         boolean nodeMayReturn = node != null && !node.isOutOfService() && !pod.terminating();
-        return (nodeMayReturn || goesWithNode(pod))
-                && !MemberHistory.of(state.context().view(), pod.namespace(), pod.name())
-                        .neverServed();
+        return (!destroyed.isEmpty() || (nodeMayReturn && !lost.isEmpty()))
+                && !MemberHistory.of(view, pod.namespace(), pod.name()).neverServed();
     }
 
     /**
@@ -102,14 +77,22 @@ record DataOfMembers(GroupState state) {
      * an annotation.
      */
     boolean isOnlyCopyInPod(PodState pod) {
-        return pod.claims().isEmpty()
-                && !HostData.hasOnlyHostPaths(state.context().view(), pod)
+        List<DataLoss> lost = lostIn(DataStep.STOP, pod);
+        return !lost.isEmpty()
+                && lost.stream().noneMatch(DataLoss::isOnDisk)
+                && outlivesItsNode(pod)
                 && state.reported().isEmpty()
                 && state.context().role().replication().factor() == 1;
     }
 
+    private boolean outlivesItsNode(PodState pod) {
+        return state.replaced().stream()
+                .flatMap(nodes -> lostIn(new DataStep.Replace(nodes), pod).stream())
+                .noneMatch(DataLoss::isOnDisk);
+    }
+
     boolean outlivesARestart(PodState pod) {
-        return !new DataOfMembers(state.replacing(Optional.empty())).goesWith(pod);
+        return lostIn(DataStep.STOP, pod).isEmpty();
     }
 
     boolean isInMemory() {
@@ -127,5 +110,12 @@ record DataOfMembers(GroupState state) {
     private boolean isOnlyOutside(PodState pod) {
         return HostData.hasOnlyHostPaths(state.context().view(), pod)
                 && HostData.isStoredOutside(state.context().view(), pod);
+    }
+
+    /**
+     * Whether a member's restart takes data from a volume, which the database must then copy back.
+     */
+    boolean needsResync(PodState pod) {
+        return lostIn(DataStep.STOP, pod).stream().anyMatch(DataLoss::isInVolume);
     }
 }

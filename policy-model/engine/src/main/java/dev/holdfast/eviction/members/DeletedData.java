@@ -1,35 +1,26 @@
 package dev.holdfast.eviction.members;
 
 import dev.holdfast.eviction.EvictionFindings;
-import dev.holdfast.policy.Goal.Operation;
-import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
-import dev.holdfast.replica.DataVolume;
-import dev.holdfast.replica.GroupBounds;
 import dev.holdfast.replica.HostData;
-import dev.holdfast.replica.MemberHistory;
 import dev.holdfast.status.Wording;
-import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.Durability;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.database.AcceptedRisks;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Judges an eviction that also deletes data. That happens if the data is in memory, in an emptyDir,
- * on an ephemeral claim, or on the disk of a node that is replaced.
+ * Turns the verdict of {@link ProvingMembers} into the findings about a step in which members lose
+ * data: a warning if the other members have it, and otherwise a refusal with the ways out.
  *
- * <p>For example, three Redis pods keep their data in emptyDirs. One pod may go while the two
+ * <p>For example, three ZooKeeper pods keep their data in emptyDirs. One pod may go while the two
  * others have the data. If those are down, they may have restarted empty, so the eviction is
  * refused. A pod that is down may still hold the only copy, so its eviction is judged, too.
- *
- * <p>If a node's disk is destroyed, only the {@link ProvingMembers} count as copies.
  *
  * @param state the replica group: the members that hold the same data
  */
@@ -50,40 +41,15 @@ public record DeletedData(GroupState state) {
     }
 
     /**
-     * Adds a warning if the other members have the data of these pods. Otherwise it refuses, unless
-     * the loss is accepted.
+     * Adds a warning if the other members have the data that these pods lose in a step. Otherwise
+     * it refuses, unless the loss is accepted.
      */
-    void judge(List<PodState> deleted, EvictionFindings findings) {
-        Optional<ProvingMembers> members = proofFor(deleted);
-        String names = Wording.names(deleted.stream().map(PodState::key).sorted().toList());
-        String with = members.isPresent() ? "node" : "pod";
-        String cause =
-                "the data of %s is deleted with %s"
-                                .formatted(
-                                        names,
-                                        deleted.size() == 1 ? "its " + with : "their " + with + "s")
-                        + (members.isPresent() ? hostPathsBesideClaims(deleted) : "");
-        if (members.isPresent()) {
-            judgeDestroyedDisks(deleted, members.get(), cause, findings);
-            return;
-        }
-        GroupBounds after = afterEviction(deleted);
-        switch (after.result(state.now(Operation.Data))) {
-            case HOLD -> findings.lose(cause + REFILLED);
-            case FAIL -> judgeLoss(deleted, Optional.empty(), cause, findings);
-            case UNKNOWN -> unknown(cause, after.unknown(), findings);
-        }
-    }
-
-    private void judgeDestroyedDisks(
-            List<PodState> deleted,
-            ProvingMembers members,
-            String cause,
-            EvictionFindings findings) {
-        MembersProof proof = members.verdict();
+    void judge(List<PodState> deleted, DataStep asked, EvictionFindings findings) {
+        DataStep step = stepOf(deleted, asked);
+        String cause = cause(deleted, step);
+        MembersProof proof = new ProvingMembers(state, deleted, step).verdict();
         switch (proof) {
-            case MembersProof.Lacking lacking ->
-                    judgeLoss(deleted, Optional.of(lacking), cause, findings);
+            case MembersProof.Lacking lacking -> judgeLoss(deleted, step, lacking, cause, findings);
             case MembersProof.Unknown(List<String> causes) -> unknown(cause, causes, findings);
             case MembersProof.NoQuorum _ -> judgeLostQuorum(deleted, cause, findings);
             case MembersProof.Unreliable _,
@@ -96,22 +62,60 @@ public record DeletedData(GroupState state) {
                 }
                 boolean resyncs =
                         Durability.of(state.context().view(), deleted.getFirst()).resyncs();
-                findings.lose(cause + (resyncs ? REFILLED : NOT_REFILLED));
+                findings.lose(
+                        cause
+                                + (step instanceof DataStep.Removal
+                                        ? ""
+                                        : resyncs ? REFILLED : NOT_REFILLED));
             }
         }
     }
 
-    /** Empty unless a disk is destroyed with one of these pods. */
-    private Optional<ProvingMembers> proofFor(List<PodState> deleted) {
+    /** Returns the replacement of nodes if a disk is destroyed with one of these pods. */
+    private DataStep stepOf(List<PodState> deleted, DataStep asked) {
         return deleted.stream().anyMatch(state.data()::goesWithNode)
-                ? Optional.of(new ProvingMembers(state, deleted))
-                : Optional.empty();
+                ? new DataStep.Replace(state.replaced().orElseThrow())
+                : asked;
+    }
+
+    /** Says how the data goes, and names the volumes that a user may not think of. */
+    private String cause(List<PodState> deleted, DataStep step) {
+        String names = Wording.names(deleted.stream().map(PodState::key).sorted().toList());
+        UnaryOperator<String> own =
+                noun -> deleted.size() == 1 ? "its " + noun : "their " + noun + "s";
+        if (step instanceof DataStep.Replace) {
+            return "the data of %s is deleted with %s%s"
+                    .formatted(names, own.apply("node"), hostPathsBesideClaims(deleted));
+        }
+        List<DataLoss> named =
+                deleted.stream()
+                        .flatMap(pod ->
+                                state.data().lostIn(step, pod).stream()
+                                        .filter(data ->
+                                                data.kind() == DataLoss.Kind.HOST_PATH
+                                                        || (data.kind() == DataLoss.Kind.CLAIM
+                                                                ? step instanceof DataStep.Removal
+                                                                : !pod.claims().isEmpty()
+                                                                        && data.kind()
+                                                                                == DataLoss.Kind
+                                                                                        .EMPTY_DIR)))
+                        .distinct()
+                        .toList();
+        String where =
+                named.isEmpty()
+                        ? ""
+                        : " in " + Wording.names(named.stream().map(DataLoss::place).toList());
+        return named.stream().anyMatch(data -> data.kind() == DataLoss.Kind.HOST_PATH)
+                ? "the data of %s%s may stay behind on %s"
+                        .formatted(names, where, own.apply("node"))
+                : "the data of %s%s is deleted with %s".formatted(names, where, own.apply("pod"));
     }
 
     /** Refuses to delete data that too few other members have, unless that loss is accepted. */
     private void judgeLoss(
             List<PodState> deleted,
-            Optional<MembersProof.Lacking> proof,
+            DataStep step,
+            MembersProof.Lacking proof,
             String cause,
             EvictionFindings findings) {
         findings.dropOutages();
@@ -120,19 +124,14 @@ public record DeletedData(GroupState state) {
                     "%s loses data for good, which is accepted: %s".formatted(state.name(), cause));
             return;
         }
-        Remedy remedy =
-                proof.flatMap(MembersProof.Lacking::remedy).orElseGet(() -> remedy(deleted));
+        Remedy remedy = proof.remedy().orElseGet(() -> remedy(deleted, step));
         findings.refused(
                 ReasonCode.LAST_COPY,
                 "%s would lose data for good: %s, and too few other members are known to have it%s%s"
-                        .formatted(
-                                state.name(),
-                                cause,
-                                proof.map(MembersProof.Lacking::clause).orElse(""),
-                                state.facts()),
+                        .formatted(state.name(), cause, proof.clause(), state.facts()),
                 Stream.of(
                                 Optional.of(remedy),
-                                proof.flatMap(_ -> new LossAdvice(state).ifOutside(deleted)),
+                                new LossAdvice(state).ifOutside(deleted),
                                 new LossAdvice(state).howToAccept(deleted))
                         .flatMap(Optional::stream)
                         .toList());
@@ -176,61 +175,26 @@ public record DeletedData(GroupState state) {
                         && accepted.lossWithPod().contains(pod.name()));
     }
 
-    private Remedy remedy(List<PodState> deleted) {
-        if (deleted.size() > 1 && deleted.stream().allMatch(this::mayGoAlone)) {
+    private Remedy remedy(List<PodState> deleted, DataStep step) {
+        PodState first = deleted.getFirst();
+        if (step instanceof DataStep.Removal(boolean deletesClaims)
+                && deletesClaims
+                && !first.claims().isEmpty()) {
+            return new Remedy.RetainClaims(first.namespace(), first.owner().orElseThrow().name());
+        }
+        if (deleted.size() > 1 && deleted.stream().allMatch(pod -> mayGoAlone(pod, step))) {
             return new Remedy.OneAtATime(deleted.stream().map(PodState::name).sorted().toList());
         }
         return new LossAdvice(state).remedy(deleted);
     }
 
-    private boolean mayGoAlone(PodState pod) {
-        List<PodState> alone = List.of(pod);
-        return proofFor(alone)
-                .map(ProvingMembers::verdict)
-                .map(proof ->
-                        !(proof instanceof MembersProof.Lacking
-                                || proof instanceof MembersProof.Unknown))
-                .orElseGet(() ->
-                        afterEviction(alone).result(state.now(Operation.Data)) == Result.HOLD);
-    }
-
-    /**
-     * Returns the group after an eviction that destroys no node's disk. These pods are empty there,
-     * and so is each member that is down and may lack the data.
-     */
-    private GroupBounds afterEviction(List<PodState> deleted) {
-        Set<String> names = deleted.stream().map(PodState::name).collect(Collectors.toSet());
-        boolean onlyTheyServed = wereOnlyOnesReady(deleted);
-        return state.withDataOn(pod ->
-                !names.contains(pod.name())
-                        && (state.isUpAndSettled(pod)
-                                || (!onlyTheyServed
-                                        && state.data().hasOwnVolume(pod)
-                                        && !isUnfilled(pod))));
-    }
-
-    /**
-     * Whether one of these pods has been Ready, and no other member's pod is known to have been.
-     * The others' volumes may then be left from before a scale-down or an uninstall, and lack all
-     * that was written since.
-     */
-    private boolean wereOnlyOnesReady(List<PodState> deleted) {
-        return state.reported().isEmpty()
-                && deleted.stream().anyMatch(pod -> pod.past() == PodState.Past.WAS_READY)
-                && state.members().stream()
-                        .allMatch(
-                                pod -> pod.past() != PodState.Past.WAS_READY || has(deleted, pod));
-    }
-
-    /** Whether a member never served from its volumes, and no report knows better. */
-    private boolean isUnfilled(PodState pod) {
-        ClusterView view = state.context().view();
-        return state.reported().isEmpty()
-                && (MemberHistory.of(view, pod.namespace(), pod.name()).neverServed()
-                        || DataVolume.allOf(view, pod).stream()
-                                .map(DataVolume::volume)
-                                .anyMatch(volume ->
-                                        volume != null && DataVolume.isEmpty(view, volume)));
+    /** Taking turns keeps the data only if the database fills each member again. */
+    private boolean mayGoAlone(PodState pod, DataStep step) {
+        MembersProof proof = new ProvingMembers(state, List.of(pod), step).verdict();
+        return !(proof instanceof MembersProof.Lacking || proof instanceof MembersProof.Unknown)
+                && (step.isDeliberate()
+                        || !state.data().needsResync(pod)
+                        || Durability.of(state.context().view(), pod).resyncs());
     }
 
     static boolean has(List<PodState> pods, PodState member) {

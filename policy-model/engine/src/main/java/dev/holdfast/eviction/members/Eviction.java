@@ -17,11 +17,8 @@ import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
 import dev.holdfast.view.Unread;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -121,18 +118,21 @@ public final class Eviction {
     }
 
     /**
-     * Whether a member's groups keep their data if some pods are deleted, whatever stops meanwhile.
+     * Whether the groups of some pods keep their data if all of them take a step at once, whatever
+     * stops meanwhile.
      */
     public static EvictionAnswer ofData(
-            ClusterView view, PodState member, Collection<PodState> pods, Instant now) {
+            ClusterView view, Collection<PodState> pods, DataStep step, Instant now) {
+        List<PodState> losing =
+                pods.stream().filter(pod -> !DataLoss.of(view, pod, step).isEmpty()).toList();
         EvictionFindings findings = new EvictionFindings();
-        // Data on a claim stays, so its group need not be known.
-        JudgedGroups.ofMember(
-                view,
-                member,
+        JudgedGroups.ofPods(
+                LeaderlessReports.distrustedIn(view, losing, now),
+                losing,
                 now,
-                member.claims().isEmpty() ? findings : new EvictionFindings(),
-                group -> new GroupEviction(group, Comeback.AFTER_OUTAGE, findings).remove(pods));
+                findings,
+                group ->
+                        new GroupEviction(group, Comeback.HERE, findings).removeData(losing, step));
         return findings.answer();
     }
 
@@ -161,38 +161,27 @@ public final class Eviction {
         EvictionFindings findings = new EvictionFindings();
         Consumer<GroupState> judge =
                 group -> remove(group.replacing(replaced), pods, comeback, now, findings);
-        Map<List<Object>, JudgedGroups> roles = new HashMap<>();
-        List<PodState> notCovered = new ArrayList<>();
         List<PodState> voters = pods.stream().filter(ControlPlane::isVoter).toList();
         if (!voters.isEmpty()) {
             ControlPlane.judge(view, voters, replaced.isPresent(), findings);
         }
-        for (PodState pod : pods) {
-            if (voters.contains(pod)) {
-                continue;
-            }
-            boolean covered = false;
-            for (PolicyMembers policy : view.policiesOf(pod)) {
-                for (int role : policy.rolesOf(pod)) {
-                    covered = true;
-                    roles.computeIfAbsent(
-                                    List.of(policy.policy().key(), role),
-                                    _ ->
-                                            new JudgedGroups(
-                                                    view,
-                                                    policy,
-                                                    role,
-                                                    now,
-                                                    Optional.empty(),
-                                                    findings,
-                                                    judge))
-                            .of(pod);
-                }
-            }
-            if (!covered) {
-                notCovered.add(pod);
-            }
-        }
+        List<PodState> others = pods.stream().filter(pod -> !voters.contains(pod)).toList();
+        List<PodState> losing =
+                others.stream()
+                        .filter(pod -> !view.reportsOf(pod).isEmpty() && comeback != Comeback.NEVER)
+                        .filter(pod ->
+                                !DataLoss.of(view, pod, DataStep.STOP).isEmpty()
+                                        || replaced.filter(nodes ->
+                                                        MemberDisks.lieOn(view, pod, nodes))
+                                                .isPresent())
+                        .toList();
+        List<PodState> notCovered =
+                JudgedGroups.ofPods(
+                        LeaderlessReports.distrustedIn(view, losing, now),
+                        others,
+                        now,
+                        findings,
+                        judge);
         if (pods.size() == 1) {
             findings.offerExemption(pods.iterator().next());
         }
@@ -307,14 +296,7 @@ public final class Eviction {
      */
     public static EvictionAnswer withReplacedNodes(
             ClusterView view, Collection<PodState> pods, Instant now, Predicate<String> replaced) {
-        List<PodState> emptied =
-                pods.stream().filter(pod -> MemberDisks.lieOn(view, pod, replaced)).toList();
-        return together(
-                LeaderlessReports.distrustedIn(view, emptied, now),
-                pods,
-                now,
-                Comeback.AFTER_EVICTION,
-                Optional.of(replaced));
+        return together(view, pods, now, Comeback.AFTER_EVICTION, Optional.of(replaced));
     }
 
     /** Whether these pods may go together and never come back, as in a scale-down. */

@@ -71,6 +71,15 @@ final class GroupEviction {
      * that is down already costs no quorum.
      */
     void remove(Collection<PodState> pods) {
+        judge(pods, DataStep.STOP, /* onlyData= */ false);
+    }
+
+    /** Judges only the data that these pods lose in a step, whatever stops meanwhile. */
+    void removeData(Collection<PodState> pods, DataStep step) {
+        judge(pods, step, /* onlyData= */ true);
+    }
+
+    private void judge(Collection<PodState> pods, DataStep step, boolean onlyData) {
         Set<String> gone = new TreeSet<>();
         DeletedData data = new DeletedData(state);
         List<PodState> deleted = new ArrayList<>();
@@ -78,15 +87,14 @@ final class GroupEviction {
         Set<String> keys = members.stream().map(PodState::key).collect(Collectors.toSet());
         for (PodState pod : pods) {
             if (keys.contains(pod.key())) {
-                if (comeback != Comeback.AFTER_OUTAGE
-                        && (state.mayServe(pod) || goesForGoodWithData(pod))) {
+                if (!onlyData && (state.mayServe(pod) || goesForGoodWithData(pod))) {
                     gone.add(pod.name());
                 }
-                if (isEmptied(pod)) {
+                if (isEmptied(pod, step)) {
                     deleted.add(pod);
                 }
             } else if (state.data().mayHaveLostCopy(pod)
-                    && (goesForGoodWithData(pod) || isEmptied(pod))) {
+                    && (goesForGoodWithData(pod) || isEmptied(pod, step))) {
                 formerMembers.add(pod);
             }
         }
@@ -94,7 +102,7 @@ final class GroupEviction {
             judge(gone);
         }
         if (!deleted.isEmpty()) {
-            findings.aboutData(() -> data.judge(deleted, findings));
+            findings.aboutData(() -> data.judge(deleted, step, findings));
         }
         if (!formerMembers.isEmpty()) {
             findings.aboutData(() -> data.judgeLostCopies(formerMembers, findings));
@@ -112,13 +120,13 @@ final class GroupEviction {
                                 .allMatch(DataVolume::unbound));
     }
 
-    /** A scale-down has its own rules for data that never comes back. */
-    private boolean isEmptied(PodState pod) {
+    /**
+     * A scale-down asks about its data in a step of its own, which knows whether the claims stay.
+     */
+    private boolean isEmptied(PodState pod, DataStep step) {
         return comeback != Comeback.NEVER
                 && !comeback.isWithNode(pod)
-                && (state.data().isHeldBy(pod)
-                        || (comeback == Comeback.AFTER_OUTAGE
-                                && state.data().leavesItsHostPath(pod)));
+                && state.data().isHeldBy(pod, step);
     }
 
     /**

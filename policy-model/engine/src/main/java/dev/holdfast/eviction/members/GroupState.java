@@ -236,16 +236,26 @@ record GroupState(
 
     /** Builds the group in which some members are as they are now, and all others are empty. */
     GroupBounds withDataOn(Predicate<PodState> hasData) {
-        return bounds(builder -> {
-            for (PodState pod : members) {
-                if (hasData.test(pod)) {
-                    builder.addNow(pod);
-                } else {
-                    builder.addEmpty(pod);
-                }
+        return bounds(builder -> addWithDataOn(builder, hasData));
+    }
+
+    /**
+     * Builds the group of {@link #withDataOn} in which unreported members outside the cluster are
+     * lost.
+     */
+    GroupBounds withDataOnlyOn(Predicate<PodState> hasData) {
+        return bounds(builder -> addWithDataOn(builder.withoutExternal(), hasData));
+    }
+
+    private void addWithDataOn(GroupBuilder builder, Predicate<PodState> hasData) {
+        for (PodState pod : members) {
+            if (hasData.test(pod)) {
+                builder.addNow(pod);
+            } else {
+                builder.addEmpty(pod);
             }
-            missing.forEach(builder::addMissing);
-        });
+        }
+        missing.forEach(builder::addMissing);
     }
 
     /** Returns where the members keep their data. */

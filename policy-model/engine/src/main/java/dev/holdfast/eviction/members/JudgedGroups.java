@@ -8,8 +8,11 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -52,25 +55,53 @@ final class JudgedGroups {
     }
 
     /**
-     * Judges all groups of a member whose data goes, in all its roles. Returns false if no policy
-     * covers it.
+     * Hands each replica group of the pods to a rule once, and returns the pods that no policy
+     * covers.
      */
+    static List<PodState> ofPods(
+            ClusterView view,
+            List<PodState> pods,
+            Instant now,
+            EvictionFindings findings,
+            Consumer<GroupState> judge) {
+        Map<List<Object>, JudgedGroups> roles = new HashMap<>();
+        List<PodState> notCovered = new ArrayList<>();
+        for (PodState pod : pods) {
+            boolean covered = false;
+            for (PolicyMembers policy : view.policiesOf(pod)) {
+                for (int role : policy.rolesOf(pod)) {
+                    covered = true;
+                    roles.computeIfAbsent(
+                                    List.of(policy.policy().key(), role),
+                                    _ ->
+                                            new JudgedGroups(
+                                                    view,
+                                                    policy,
+                                                    role,
+                                                    now,
+                                                    Optional.empty(),
+                                                    findings,
+                                                    judge))
+                            .of(pod);
+                }
+            }
+            if (!covered) {
+                notCovered.add(pod);
+            }
+        }
+        return notCovered;
+    }
+
+    /** Judges all groups of a member whose data goes. Returns false if no policy covers it. */
     static boolean ofMember(
-            ClusterView cluster,
+            ClusterView view,
             PodState pod,
             Instant now,
             EvictionFindings findings,
             Consumer<GroupState> judge) {
-        ClusterView view = LeaderlessReports.distrustedIn(cluster, List.of(pod), now);
-        boolean covered = false;
-        for (PolicyMembers policy : view.policiesOf(pod)) {
-            for (int role : policy.rolesOf(pod)) {
-                covered = true;
-                new JudgedGroups(view, policy, role, now, Optional.empty(), findings, judge)
-                        .of(pod);
-            }
-        }
-        return covered;
+        List<PodState> one = List.of(pod);
+        return ofPods(LeaderlessReports.distrustedIn(view, one, now), one, now, findings, judge)
+                .isEmpty();
     }
 
     /** Judges all groups of a member. */

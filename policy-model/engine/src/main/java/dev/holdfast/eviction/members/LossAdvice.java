@@ -2,12 +2,15 @@ package dev.holdfast.eviction.members;
 
 import dev.holdfast.eviction.volume.VolumeRepair;
 import dev.holdfast.reason.FactRemedy;
+import dev.holdfast.reason.PolicyRemedy;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.RiskRemedy;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.HostData;
+import dev.holdfast.status.AwaitedMember;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -46,6 +49,11 @@ record LossAdvice(GroupState state) {
 
     /** Returns how to make the deletion safe: after others have recovered, or with more copies. */
     Remedy remedy(List<PodState> deleted) {
+        Optional<Remedy.ReviveMember> awaited =
+                AwaitedMember.among(state.context().view(), state.members());
+        if (awaited.isPresent()) {
+            return awaited.get();
+        }
         List<String> down = othersDown(deleted);
         List<String> behind =
                 state.behind(deleted.stream().map(PodState::name).collect(Collectors.toSet()));
@@ -79,7 +87,7 @@ record LossAdvice(GroupState state) {
                     "give " + state.group() + " more copies in the database, or store it on disk");
         }
         return down.isEmpty() || state.context().role().replication().factor() == 1
-                ? new Remedy.KeepDataOnClaim(deleted.getFirst().name())
+                ? keep(deleted.getFirst())
                 : new Remedy.WaitForMembers(down);
     }
 
@@ -100,5 +108,47 @@ record LossAdvice(GroupState state) {
                 .filter(pod -> !HostData.of(state.context().view(), pod).isEmpty())
                 .findFirst()
                 .map(pod -> new FactRemedy.DescribeHostPath(pod.namespace(), pod.workload()));
+    }
+
+    /**
+     * Returns the ways out when nothing proves the data that a routine step takes. The guard sees
+     * no option of a command, so none is among them. Those that let the data go come last.
+     *
+     * @param check a clause that says what a person must have checked
+     */
+    List<Remedy> ofUnproven(LostDisk disk, DataStep step, String check) {
+        PodState pod = disk.owners().getFirst();
+        if (step instanceof DataStep.Removal && disk.kind() == DataLoss.Kind.CLAIM) {
+            return List.of(
+                    new Remedy.RetainClaims(pod.namespace(), pod.owner().orElseThrow().name()),
+                    new Remedy.InWords(
+                            "then delete the PVCs yourself, once you have checked that " + check));
+        }
+        List<Remedy> remedies = new ArrayList<>(List.of(keep(pod)));
+        ifOutside(disk.owners()).ifPresent(remedies::add);
+        if (!(step instanceof DataStep.Removal)) {
+            remedies.add(new RiskRemedy.DeleteChecked(pod.namespace(), pod.name(), check));
+        }
+        remedies.add(disposable(pod));
+        return remedies;
+    }
+
+    /** Returns the advice that keeps a member's data through its restarts. */
+    private Remedy keep(PodState pod) {
+        return state.data().lostIn(DataStep.STOP, pod).stream()
+                        .anyMatch(data -> data.kind() == DataLoss.Kind.HOST_PATH)
+                ? new Remedy.InWords(
+                        "pin %s to its node, or move its data to a PVC, so that its successor finds that data"
+                                .formatted(pod.name()))
+                : new Remedy.KeepDataOnClaim(pod.name());
+    }
+
+    /** The annotation does not overrule a policy that a person wrote. */
+    private Remedy disposable(PodState pod) {
+        return state.context().policy().policy().generated()
+                ? new RiskRemedy.AcceptLossWithPod(
+                        pod.namespace(), pod.name(), pod.workload(), /* guarded= */ true)
+                : new PolicyRemedy.Edit(
+                        "if the data may be lost, set volume.copies: 0 in its role; that counts only for pods without a PVC");
     }
 }

@@ -8,54 +8,63 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.pod.HostPathVolume;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A place with data of a member that is to be destroyed or left behind. Other members must prove
  * each by itself: a hostPath with logs says nothing about the age of a PVC, and an old PVC nothing
  * about a hostPath with backups.
  *
- * @param hostPath absent for the main storage of the owners: their PVCs, or without any the pod
- *     itself
+ * @param hostPath present for the kind {@code HOST_PATH}
  * @param owners the members whose data it is
  */
-record LostDisk(Optional<HostPathVolume> hostPath, List<PodState> owners) {
-    /** Returns the disks that these members lose: those on replaced nodes, or in a move all. */
-    static List<LostDisk> of(GroupState state, List<PodState> emptied) {
-        List<LostDisk> disks = new ArrayList<>();
-        List<PodState> losingMain = new ArrayList<>();
+record LostDisk(DataLoss.Kind kind, Optional<HostPathVolume> hostPath, List<PodState> owners) {
+    /**
+     * Returns the disks that these members lose in a step. Their claims count as one disk, and so
+     * do their emptyDirs.
+     */
+    static List<LostDisk> of(GroupState state, List<PodState> emptied, DataStep step) {
+        ClusterView view = state.context().view();
+        List<LostDisk> hostPaths = new ArrayList<>();
+        Map<DataLoss.Kind, List<PodState>> owners = new EnumMap<>(DataLoss.Kind.class);
         for (PodState pod : emptied) {
-            List<HostPathVolume> paths = lostHostPaths(state, pod);
-            paths.forEach(path -> disks.add(new LostDisk(Optional.of(path), List.of(pod))));
-            if (paths.isEmpty() || losesClaim(state, pod)) {
-                losingMain.add(pod);
+            List<DataLoss> lost =
+                    new ArrayList<>(
+                            state.holdsData(pod)
+                                    ? state.data().lostIn(step, pod)
+                                    : DataLoss.of(view, pod, step));
+            if (step instanceof DataStep.Replace) {
+                state.data().lostIn(DataStep.STOP, pod).stream()
+                        .filter(data -> data.kind() != DataLoss.Kind.HOST_PATH)
+                        .forEach(lost::add);
             }
+            // A member whose disk is gone already needs the other members all the same.
+            if (lost.isEmpty()) {
+                lost.add(new DataLoss(DataLoss.Kind.CLAIM, ""));
+            }
+            for (HostPathVolume path : HostData.volumesOf(view, pod)) {
+                if (lost.contains(new DataLoss(DataLoss.Kind.HOST_PATH, path.path()))) {
+                    hostPaths.add(
+                            new LostDisk(DataLoss.Kind.HOST_PATH, Optional.of(path), List.of(pod)));
+                }
+            }
+            lost.stream()
+                    .map(DataLoss::kind)
+                    .distinct()
+                    .filter(kind -> kind != DataLoss.Kind.HOST_PATH)
+                    .forEach(kind -> owners.computeIfAbsent(kind, _ -> new ArrayList<>()).add(pod));
         }
-        if (!losingMain.isEmpty()) {
-            disks.addFirst(new LostDisk(Optional.empty(), losingMain));
-        }
-        return disks;
-    }
-
-    private static List<HostPathVolume> lostHostPaths(GroupState state, PodState pod) {
-        ClusterView view = state.context().view();
-        // A move loses nothing more with a node that is gone.
-        Predicate<String> lost = state.replaced().orElse(node -> view.node(node) != null);
-        return DrainedPods.presentOrAwaitedNode(view, pod).filter(lost).isPresent()
-                ? HostData.volumesOf(view, pod)
-                : List.of();
-    }
-
-    private static boolean losesClaim(GroupState state, PodState pod) {
-        ClusterView view = state.context().view();
-        Role first = state.context().firstRole(pod);
-        return DataVolume.of(view, first, pod).stream()
-                        .anyMatch(data -> state.replaced().isEmpty() || data.goesWith(pod))
-                || state.replaced()
-                        .filter(nodes -> MemberDisks.claimsLieOn(view, first, pod, nodes))
-                        .isPresent();
+        return Stream.concat(
+                        owners.entrySet().stream()
+                                .map(its ->
+                                        new LostDisk(
+                                                its.getKey(), Optional.empty(), its.getValue())),
+                        hostPaths.stream())
+                .toList();
     }
 
     /** Whether another member has a disk for the same data. */
@@ -77,10 +86,21 @@ record LostDisk(Optional<HostPathVolume> hostPath, List<PodState> owners) {
                 && !DataVolume.of(context.view(), first, owner).isEmpty();
     }
 
-    /** Returns the times of this disk, or of the same disk of another member. */
+    /** Returns the times of the same disk of another member. */
     MemberTimes timesOf(RoleContext context, PodState member) {
-        return hostPath.isPresent()
-                ? MemberTimes.ofHostPath(context.view(), member)
+        boolean inPod =
+                kind == DataLoss.Kind.HOST_PATH
+                        || (kind == DataLoss.Kind.EMPTY_DIR
+                                && !EmptyDirs.withData(context.view(), member).isEmpty());
+        return inPod
+                ? MemberTimes.ofPod(context.view(), member)
                 : MemberTimes.of(context.view(), context.firstRole(member), member);
+    }
+
+    /** Returns the times of this disk of an owner. */
+    MemberTimes lostTimesOf(RoleContext context, PodState owner) {
+        return hostPath.isPresent()
+                ? MemberTimes.ofLostHostPath(context.view(), owner)
+                : timesOf(context, owner);
     }
 }

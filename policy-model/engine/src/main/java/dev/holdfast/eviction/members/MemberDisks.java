@@ -3,7 +3,6 @@ package dev.holdfast.eviction.members;
 import dev.holdfast.policy.Role;
 import dev.holdfast.replica.Contradiction;
 import dev.holdfast.replica.DataVolume;
-import dev.holdfast.replica.HostData;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.Copies;
 import dev.holdfast.view.NodeState;
@@ -36,9 +35,7 @@ public final class MemberDisks {
     /** Whether some of a member's data lies only on these nodes. */
     public static boolean lieOn(
             ClusterView view, Role first, PodState pod, Predicate<String> nodes) {
-        return (hasDataOutsideClaims(view, first, pod)
-                        && DrainedPods.presentOrAwaitedNode(view, pod).filter(nodes).isPresent())
-                || claimsLieOn(view, first, pod, nodes);
+        return !DataLoss.of(view, first, pod, new DataStep.Replace(nodes)).isEmpty();
     }
 
     /** Whether one of a member's data volumes lies only on these nodes. */
@@ -78,16 +75,8 @@ public final class MemberDisks {
                 .toList();
     }
 
-    private static boolean hasDataOutsideClaims(ClusterView view, Role first, PodState pod) {
-        // A policy that takes volumes as always there does not keep a local disk.
-        return HostData.isOnNode(view, pod)
-                || (pod.claims().isEmpty()
-                        && !first.volume().isAlwaysAvailable()
-                        && !HostData.isStoredOutside(view, pod));
-    }
-
     /** The local disk of a Ready pod is on its node, whatever the volume's affinity says. */
-    private static boolean liesOn(
+    static boolean liesOn(
             ClusterView view, PodState pod, DataVolume data, Predicate<String> nodes) {
         @Nullable VolumeState volume = data.volume();
         return (volume != null && DataVolume.liesOnlyOn(view, volume, nodes))

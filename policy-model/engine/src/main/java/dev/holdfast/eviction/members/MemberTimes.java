@@ -29,14 +29,6 @@ record MemberTimes(long start, long firstData, long volumeCreated, boolean wiped
     static final long STILL_UP = Long.MAX_VALUE;
 
     /**
-     * Returns since when the disk is taken to have its data. A pod that has never served on its
-     * hostPath shows nothing about that.
-     */
-    long dataSince() {
-        return volumeCreated == 0 && wentDown <= start ? firstData : start;
-    }
-
-    /**
      * Returns the times of a member's claims. Without a claim, those of the data in its pod or on
      * its node.
      *
@@ -54,26 +46,45 @@ record MemberTimes(long start, long firstData, long volumeCreated, boolean wiped
         return of(view, pod, data, hosts);
     }
 
-    /** Returns the times of a member's hostPaths. */
-    static MemberTimes ofHostPath(ClusterView view, PodState pod) {
-        return of(
-                view,
-                pod,
-                List.of(),
-                DrainedPods.presentOrAwaitedNode(view, pod).map(view::node).stream().toList());
+    /** Returns the times of the data that may have started with a member's pod. */
+    static MemberTimes ofPod(ClusterView view, PodState pod) {
+        return of(view, pod, List.of(), hostOf(view, pod));
+    }
+
+    /**
+     * Returns the times of a hostPath that is to go. Earlier pods may have written there, so it is
+     * taken to be as old as its workload, unless its node is younger.
+     */
+    static MemberTimes ofLostHostPath(ClusterView view, PodState pod) {
+        MemberTimes ofPod = ofPod(view, pod);
+        List<NodeState> host = hostOf(view, pod);
+        long since =
+                host.stream()
+                        .mapToLong(NodeState::created)
+                        .reduce(
+                                Math.max(HostData.workloadCreated(view, pod), wipeOf(view, host)),
+                                Math::max);
+        long start = since == 0 ? ofPod.start : since;
+        return new MemberTimes(start, start, 0, ofPod.wiped, ofPod.wentDown);
+    }
+
+    private static List<NodeState> hostOf(ClusterView view, PodState pod) {
+        return DrainedPods.presentOrAwaitedNode(view, pod).map(view::node).stream().toList();
+    }
+
+    private static long wipeOf(ClusterView view, List<NodeState> hosts) {
+        return hosts.stream()
+                .flatMap(node -> view.listed().about(ListedFact.WipedDisks.class, node.name()))
+                .mapToLong(ListedFact.WipedDisks::at)
+                .max()
+                .orElse(0);
     }
 
     private static MemberTimes of(
             ClusterView view, PodState pod, List<DataVolume> data, List<NodeState> hosts) {
         List<VolumeState> volumes =
                 data.stream().flatMap(each -> Stream.ofNullable(each.volume())).toList();
-        long wipe =
-                hosts.stream()
-                        .flatMap(node ->
-                                view.listed().about(ListedFact.WipedDisks.class, node.name()))
-                        .mapToLong(ListedFact.WipedDisks::at)
-                        .max()
-                        .orElse(0);
+        long wipe = wipeOf(view, hosts);
         boolean startsWithPod = data.stream().allMatch(each -> each.claim() == null);
         long start =
                 LongStream.concat(
@@ -93,19 +104,9 @@ record MemberTimes(long start, long firstData, long volumeCreated, boolean wiped
                         .filter(time -> time > 0)
                         .min()
                         .orElse(0);
-        // A hostPath may be as old as its node. That matters once its member can no longer fill
-        // others.
-        boolean inherits = data.isEmpty() && !pod.ready() && !HostData.of(view, pod).isEmpty();
-        long firstData =
-                LongStream.concat(
-                                LongStream.of(volumeCreated),
-                                hosts.stream().filter(_ -> inherits).mapToLong(NodeState::created))
-                        .filter(time -> time > 0)
-                        .min()
-                        .orElse(start);
         return new MemberTimes(
                 start,
-                firstData,
+                volumeCreated > 0 ? volumeCreated : start,
                 volumeCreated,
                 wipe > 0,
                 pod.ready() ? STILL_UP : wentDown(pod, hosts));

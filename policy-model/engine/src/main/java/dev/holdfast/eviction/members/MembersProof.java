@@ -14,7 +14,7 @@ import java.util.function.Function;
 
 /**
  * The verdict of {@link ProvingMembers}: whether the other members of a replica group prove the
- * data on a disk that is to be destroyed. The first case that applies is returned.
+ * data that goes. The first case that applies is returned.
  */
 public sealed interface MembersProof {
     /**
@@ -81,7 +81,9 @@ public sealed interface MembersProof {
         /** Whether all data has several copies. */
         COPIES,
         /** Whether the last acknowledged writes have reached another member. */
-        NEWEST_WRITES
+        NEWEST_WRITES,
+        /** Whether the members outside the cluster have the data. */
+        OUTSIDE
     }
 
     /**

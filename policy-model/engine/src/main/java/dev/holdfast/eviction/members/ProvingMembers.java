@@ -34,8 +34,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether the other members of a database prove the data on a disk that is to be destroyed.
- * {@code holdfast drain --replace} and {@code holdfast move} both ask here.
+ * Decides whether the other members of a database prove the data that goes in a {@link DataStep}.
+ * Every command, hook and loop that lets data go asks here.
  *
  * <p>A member counts if a fresh report calls it current, or else if it is Ready and has settled. It
  * never counts while its node, its claim or its volume is about to go. What a pod did earlier
@@ -49,6 +49,7 @@ public final class ProvingMembers {
     private final GroupState state;
     private final ClusterView view;
     private final List<PodState> emptied;
+    private final DataStep step;
     private final List<LostDisk> disks;
     private final List<PodState> counted = new ArrayList<>();
 
@@ -60,13 +61,14 @@ public final class ProvingMembers {
     /**
      * Finds the members of one replica group that count.
      *
-     * @param emptied the members whose data is destroyed
+     * @param emptied the members whose data goes
      */
-    ProvingMembers(GroupState state, List<PodState> emptied) {
+    ProvingMembers(GroupState state, List<PodState> emptied, DataStep step) {
+        this.step = step;
         this.state = state;
         this.view = state.context().view();
         this.emptied = emptied;
-        this.disks = LostDisk.of(state, emptied);
+        this.disks = LostDisk.of(state, emptied, step);
         for (PodState pod : state.members()) {
             if (stays(pod) && hasDataNow(pod)) {
                 whyLeaving(pod)
@@ -77,14 +79,10 @@ public final class ProvingMembers {
         this.bounds = boundsWithOnly(counted);
     }
 
-    /**
-     * Returns a verdict for each replica group of a member whose disk is destroyed.
-     *
-     * @param replaced tests the names of the nodes whose disks are lost, if any are
-     */
+    /** Returns a verdict for each replica group of a member whose data goes in a step. */
     public static List<MembersProof> of(
-            ClusterView view, PodState member, Optional<Predicate<String>> replaced, Instant now) {
-        return of(view, member, replaced, now, _ -> true);
+            ClusterView view, PodState member, DataStep step, Instant now) {
+        return of(view, member, step, now, _ -> true);
     }
 
     /**
@@ -101,7 +99,7 @@ public final class ProvingMembers {
         return of(
                 view,
                 member,
-                Optional.of(replaced),
+                new DataStep.Replace(replaced),
                 now,
                 disk -> disk.hostPath().map(HostPathVolume::path).equals(hostPath));
     }
@@ -109,9 +107,13 @@ public final class ProvingMembers {
     private static List<MembersProof> of(
             ClusterView view,
             PodState member,
-            Optional<Predicate<String>> replaced,
+            DataStep step,
             Instant now,
             Predicate<LostDisk> asked) {
+        Optional<Predicate<String>> replaced =
+                step instanceof DataStep.Replace(Predicate<String> nodes)
+                        ? Optional.of(nodes)
+                        : Optional.empty();
         EvictionFindings findings = new EvictionFindings();
         List<MembersProof> verdicts = new ArrayList<>();
         JudgedGroups.ofMember(
@@ -121,7 +123,7 @@ public final class ProvingMembers {
                 findings,
                 group ->
                         verdicts.add(
-                                new ProvingMembers(group.replacing(replaced), List.of(member))
+                                new ProvingMembers(group.replacing(replaced), List.of(member), step)
                                         .verdict(asked)));
         if (findings.hasReasons()) {
             verdicts.add(new MembersProof.Unreliable(findings.answer()));
@@ -140,11 +142,17 @@ public final class ProvingMembers {
                     ? new MembersProof.Lacking(leaving)
                     : new MembersProof.Unknown(List.copyOf(bounds.unknown()));
         }
+        // Data that is not meant to outlive a restart needs only another member that has it.
+        if (!step.isDeliberate()
+                && disks.stream().allMatch(disk -> disk.kind() == DataLoss.Kind.CONTAINER)) {
+            return new MembersProof.Proven(
+                    keysOfCurrent(counted), false, List.of(), List.of(), List.of());
+        }
         Optional<MembersProof> withoutQuorum = againstRecovery();
         if (withoutQuorum.isPresent()) {
             return withoutQuorum.get();
         }
-        EvictionAnswer reliable = ofFactor().and(ofStorage());
+        EvictionAnswer reliable = ofFactor().and(ofStorage()).and(ofUnnamedClaims());
         if (!reliable.allowed()) {
             return new MembersProof.Unreliable(reliable);
         }
@@ -201,7 +209,8 @@ public final class ProvingMembers {
                 state,
                 disk,
                 emptied.stream().allMatch(PodState::ready)
-                        || bounds.result(state.now(Operation.Write)) == Result.HOLD);
+                        || bounds.result(state.now(Operation.Write)) == Result.HOLD,
+                step.isDeliberate());
     }
 
     private MembersProof verdictOn(LostDisk disk) {
@@ -209,7 +218,7 @@ public final class ProvingMembers {
                 counted.stream().filter(pod -> disk.isSharedBy(state.context(), pod)).toList();
         if (disk.isRuledOut(state.context())
                 || (sharing.size() < counted.size() && !keepData(sharing))) {
-            return new MembersProof.Unshared(new UnprovenText(state, disk).unshared());
+            return new MembersProof.Unshared(new UnprovenText(state, disk, step).unshared());
         }
         YoungDisks young = youngBeside(disk);
         Map<PodState, Doubt> doubts = new TreeMap<>(Comparator.comparing(PodState::name));
@@ -230,12 +239,12 @@ public final class ProvingMembers {
             doubts.forEach((pod, doubt) ->
                     names.computeIfAbsent(doubt, _ -> new ArrayList<>()).add(pod.name()));
             return new MembersProof.Unproven(
-                    gaps, new UnprovenText(state, disk).unproven(gaps, names));
+                    gaps, new UnprovenText(state, disk, step).unproven(gaps, names));
         }
         List<PodState> filled = sharing.stream().filter(pod -> !doubts.containsKey(pod)).toList();
         return new MembersProof.Proven(
                 keysOfCurrent(filled),
-                keepData(filled.stream().filter(this::isReportedCurrent).toList()),
+                keepDataHere(filled.stream().filter(this::isReportedCurrent).toList()),
                 sharing.stream().filter(doubts::containsKey).map(PodState::name).sorted().toList(),
                 needsTrust ? keysOfCurrent(filled) : List.of(),
                 needsTrust ? List.of(state.context().policy().policy().key()) : List.of());
@@ -268,6 +277,9 @@ public final class ProvingMembers {
         if (!trusted && !hasFreshReport() && !writes.haveKnownCopies()) {
             gaps.add(Gap.COPIES);
         }
+        if (!trusted && !hasFreshReport() && restsOnOutsiders(keeping, writes, stays.and(filled))) {
+            gaps.add(Gap.OUTSIDE);
+        }
         // Cassandra calls a node that has missed writes normal, too.
         boolean vouched =
                 trusted
@@ -280,6 +292,14 @@ public final class ProvingMembers {
             gaps.add(Gap.RESYNC);
         }
         return gaps;
+    }
+
+    /** Whether only members outside the cluster, which nobody has seen, would have some data. */
+    private boolean restsOnOutsiders(
+            List<PodState> keeping, AcknowledgedWrites writes, Predicate<PodState> filled) {
+        return state.context().role().replication().external() > 0
+                && (!keepDataHere(keeping.stream().filter(this::hasDataNow).filter(filled).toList())
+                        || !writes.outliveHere(filled));
     }
 
     private boolean hasFreshReport() {
@@ -295,6 +315,25 @@ public final class ProvingMembers {
                                 .formatted(state.name()),
                         List.of(new GroupRemedies(state).raiseFactor(bounds)))
                 : EvictionAnswer.ALLOWED;
+    }
+
+    /**
+     * Returns unknown if a move deletes a claim that the policy does not name as the database's.
+     */
+    private EvictionAnswer ofUnnamedClaims() {
+        PodState pod = emptied.getFirst();
+        List<String> unnamed =
+                DataVolume.allOf(view, pod).stream()
+                        .filter(data ->
+                                step instanceof DataStep.NewClaims && DataLoss.isMadeFor(pod, data))
+                        .filter(data ->
+                                !data.unbound()
+                                        && !data.goesWith(pod)
+                                        && !data.hasLostItsNode(view))
+                        .filter(data -> !dataOf(pod).contains(data))
+                        .map(data -> data.mount().claim())
+                        .toList();
+        return unnamed.isEmpty() ? EvictionAnswer.ALLOWED : UnprovenText.unnamed(pod, unnamed);
     }
 
     /**
@@ -334,6 +373,12 @@ public final class ProvingMembers {
 
     private boolean keepData(List<PodState> members) {
         return boundsWithOnly(members).result(state.now(Operation.Data)) == Result.HOLD;
+    }
+
+    private boolean keepDataHere(List<PodState> members) {
+        return state.withDataOnlyOn(pod -> DeletedData.has(members, pod))
+                        .result(state.now(Operation.Data))
+                == Result.HOLD;
     }
 
     private GroupBounds boundsWithOnly(List<PodState> full) {

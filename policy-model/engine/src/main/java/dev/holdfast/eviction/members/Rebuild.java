@@ -32,10 +32,10 @@ public final class Rebuild {
     private final MembersProof proof;
     private final EvictionFindings found = new EvictionFindings();
 
-    private Rebuild(PodState pod, GroupState state) {
+    private Rebuild(PodState pod, GroupState state, DataStep step) {
         this.pod = pod;
         this.state = state;
-        this.proof = new ProvingMembers(state, List.of(pod)).verdict();
+        this.proof = new ProvingMembers(state, List.of(pod), step).verdict();
     }
 
     /**
@@ -43,10 +43,14 @@ public final class Rebuild {
      * #ofDisk}, or alone for advice: it leaves out what the query of {@code holdfast move} or its
      * user will confirm. It never allows deleting writes that only this member may have.
      */
-    public static EvictionAnswer of(ClusterView view, PodState pod, Instant now) {
+    public static EvictionAnswer of(ClusterView view, PodState pod, DataStep step, Instant now) {
         EvictionFindings findings = new EvictionFindings();
         return JudgedGroups.ofMember(
-                        view, pod, now, findings, group -> new Rebuild(pod, group).addTo(findings))
+                        view,
+                        pod,
+                        now,
+                        findings,
+                        group -> new Rebuild(pod, group, step).addTo(findings))
                 ? findings.answer().about(view, List.of(pod))
                 : findings.answerWithoutPolicy(
                         "no policy covers " + pod.key(), UnknownRemedies.ofPolicy(view, pod));
@@ -56,9 +60,10 @@ public final class Rebuild {
      * Returns what {@link ProvingMembers} still has against the deletion once {@link #of} allows
      * it.
      */
-    public static EvictionAnswer ofDisk(ClusterView view, PodState pod, Instant now) {
+    public static EvictionAnswer ofDisk(
+            ClusterView view, PodState pod, DataStep step, Instant now) {
         return EvictionAnswer.ofAll(
-                ProvingMembers.of(view, pod, Optional.empty(), now).stream()
+                ProvingMembers.of(view, pod, step, now).stream()
                         .map(MembersProof::objection)
                         .toList());
     }

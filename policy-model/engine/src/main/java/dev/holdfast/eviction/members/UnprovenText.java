@@ -1,5 +1,6 @@
 package dev.holdfast.eviction.members;
 
+import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.MembersProof.Gap;
 import dev.holdfast.eviction.members.YoungDisks.Doubt;
 import dev.holdfast.policy.WellKnown;
@@ -24,7 +25,18 @@ import java.util.stream.Collectors;
 /**
  * Words the verdicts of {@link ProvingMembers} that keep a disk although other members are Ready.
  */
-record UnprovenText(GroupState state, LostDisk disk) {
+record UnprovenText(GroupState state, LostDisk disk, DataStep step) {
+
+    /** Says that a move would delete claims of which the policy says nothing. */
+    static EvictionAnswer unnamed(PodState pod, List<String> claims) {
+        return EvictionAnswer.unknown(
+                "the move deletes PVC %s of %s, and nothing says that its data exists elsewhere: the policy's volume.claims does not name it"
+                        .formatted(Wording.names(claims), pod.key()),
+                List.of(
+                        new Remedy.InWords(
+                                "if the database replicates that data, add the volume to volume.claims. Otherwise copy what you need, and delete that PVC first")));
+    }
+
     /** Says that too few other members have a hostPath like the disk. */
     Reason unshared() {
         PodState owner = disk.owners().getFirst();
@@ -58,7 +70,10 @@ record UnprovenText(GroupState state, LostDisk disk) {
      */
     Reason unproven(Set<Gap> gaps, SortedMap<Doubt, List<String>> doubts) {
         String owners = Wording.names(disk.owners().stream().map(PodState::key).sorted().toList());
-        String where = disk.hostPath().map(path -> " in the hostPath " + path.path()).orElse("");
+        String where =
+                disk.hostPath()
+                        .map(path -> " in the hostPath " + path.path())
+                        .orElse(disk.kind() == DataLoss.Kind.EMPTY_DIR ? " in an emptyDir" : "");
         List<String> risks = new ArrayList<>();
         List<String> checks = new ArrayList<>();
         if (gaps.contains(Gap.RESYNC)) {
@@ -81,19 +96,29 @@ record UnprovenText(GroupState state, LostDisk disk) {
                     "the only copy of the newest writes%s: a write need not wait for a member that stays"
                             .formatted(where));
         }
-        if (gaps.contains(Gap.COPIES) || gaps.contains(Gap.NEWEST_WRITES)) {
+        if (gaps.contains(Gap.OUTSIDE)) {
+            risks.add(
+                    "the only copy of some data%s: Holdfast does not see the members outside this cluster"
+                            .formatted(where));
+        }
+        if (!gaps.equals(Set.of(Gap.RESYNC))) {
             checks.add("other members have all data of " + owners);
         }
+        String check = String.join(", and that ", checks);
         return Reason.of(
                 ReasonCode.LAST_COPY,
                 "%s may have %s. %s".formatted(owners, String.join("; and ", risks), whyNoReport()),
-                List.of(
-                        new RiskRemedy.TrustDatabase(
-                                state.context().policy().policy().key(),
-                                String.join(", and that ", checks),
-                                reports().stream()
-                                        .anyMatch(report ->
-                                                report.report().spec().failure().isPresent()))));
+                step.isDeliberate()
+                        ? List.of(trust(check))
+                        : new LossAdvice(state).ofUnproven(disk, step, check));
+    }
+
+    private Remedy trust(String check) {
+        return new RiskRemedy.TrustDatabase(
+                state.context().policy().policy().key(),
+                check,
+                reports().stream()
+                        .anyMatch(report -> report.report().spec().failure().isPresent()));
     }
 
     private String of(SortedMap<Doubt, List<String>> doubts) {
@@ -101,7 +126,7 @@ record UnprovenText(GroupState state, LostDisk disk) {
                 .map(doubt ->
                         "the %s of %s %s"
                                 .formatted(
-                                        disk.hostPath().isPresent() ? "hostPaths" : "volumes",
+                                        disks(),
                                         Wording.names(doubt.getValue().stream().sorted().toList()),
                                         switch (doubt.getKey()) {
                                             case NEVER_FILLED ->
@@ -111,6 +136,14 @@ record UnprovenText(GroupState state, LostDisk disk) {
                                                     "may not have resynced before it went down";
                                         }))
                 .collect(Collectors.joining("; "));
+    }
+
+    private String disks() {
+        return switch (disk.kind()) {
+            case HOST_PATH -> "hostPaths";
+            case EMPTY_DIR -> "emptyDirs";
+            case CLAIM, CONTAINER, MEMORY -> "volumes";
+        };
     }
 
     private String whyNoReport() {
@@ -131,7 +164,9 @@ record UnprovenText(GroupState state, LostDisk disk) {
         }
         return switch (query) {
             case POSSIBLE, BLIND_TO_RESYNCS ->
-                    "The database was not queried: the holdfast command does that on a running cluster";
+                    step.isDeliberate()
+                            ? "The database was not queried: the holdfast command does that on a running cluster"
+                            : "The database was not queried: --ask or the reporter does that";
             case SWITCHED_OFF ->
                     "The annotation %s=%s forbids a query of the database"
                             .formatted(WellKnown.REPORTER, WellKnown.NO_REPORTER);

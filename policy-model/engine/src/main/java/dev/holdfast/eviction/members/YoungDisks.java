@@ -15,8 +15,9 @@ import java.util.Optional;
  *
  * @param failureIsDated whether the disk's member shows when it went down. A pod that was recreated
  *     may hide an older failure, which matters where the others have no quorum
+ * @param deliberate see {@link DataStep#isDeliberate}
  */
-record YoungDisks(GroupState state, LostDisk disk, boolean failureIsDated) {
+record YoungDisks(GroupState state, LostDisk disk, boolean failureIsDated, boolean deliberate) {
     private static final long DAY = DataVolume.TIME_TO_FILL.toSeconds();
 
     /** Why a Ready member may lack data. */
@@ -43,23 +44,24 @@ record YoungDisks(GroupState state, LostDisk disk, boolean failureIsDated) {
                         .filter(owner ->
                                 its.start()
                                         > now - Durability.of(view, owner).retention().orElse(now))
-                        .map(owner -> disk.timesOf(state.context(), owner))
+                        .map(owner -> disk.lostTimesOf(state.context(), owner))
                         .toList();
         if (!Durability.of(view, pod).resyncs()
                 && lost.stream()
                         .anyMatch(old ->
-                                isLater(its.start(), old.dataSince())
+                                isLater(its.start(), old.start())
                                         || isLater(its.volumeCreated(), old.volumeCreated()))) {
             return Optional.of(Doubt.NEVER_FILLED);
         }
-        if (its.start() > now - DAY) {
+        long filling = deliberate ? DAY : 0;
+        if (deliberate && its.start() > now - filling) {
             return Optional.of(Doubt.NEW);
         }
         return lost.stream()
                         .anyMatch(old ->
                                 isLater(its.start(), old.firstData())
                                         && (failureIsDated ? old.wentDown() : old.firstData())
-                                                < its.start() + DAY)
+                                                < its.start() + filling)
                 ? Optional.of(Doubt.NOBODY_TO_FILL)
                 : Optional.empty();
     }

@@ -3,6 +3,8 @@ package dev.holdfast.eviction.scaledown;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionCaller;
 import dev.holdfast.eviction.EvictionFindings;
+import dev.holdfast.eviction.members.DataLoss;
+import dev.holdfast.eviction.members.DataStep;
 import dev.holdfast.policy.Role;
 import dev.holdfast.reason.PolicyRemedy;
 import dev.holdfast.reason.ReasonCode;
@@ -118,15 +120,15 @@ final class DatabaseStop {
         if (volumes.isEmpty()) {
             return pod.node().map(_ -> pod.name() + " has no PVC for its data");
         }
-        for (DataVolume data : volumes) {
-            if (data.goesWith(pod)) {
-                return Optional.of("PVC " + data.mount().claim() + " is deleted with its pod");
-            }
-            if (data.claim() == null) {
-                return Optional.of("PVC " + data.mount().claim() + " is not known");
-            }
-        }
-        return Optional.empty();
+        return DataLoss.of(view, role, pod, new DataStep.Removal(false)).stream()
+                .filter(DataLoss::isInVolume)
+                .map(data -> data.place() + " is deleted with its pod")
+                .findFirst()
+                .or(() ->
+                        volumes.stream()
+                                .filter(data -> data.claim() == null)
+                                .map(data -> "PVC " + data.mount().claim() + " is not known")
+                                .findFirst());
     }
 
     /** Says which data a report places in the pod's memory, so that the claims do not keep it. */

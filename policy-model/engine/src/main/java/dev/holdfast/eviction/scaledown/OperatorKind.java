@@ -94,6 +94,11 @@ public enum OperatorKind {
         return this != CASSANDRA;
     }
 
+    /** Whether the operator moves a member's data to the others before it removes that member. */
+    boolean movesDataFirst() {
+        return this == ECK || this == CASSANDRA;
+    }
+
     /**
      * Tells what the operator does with the claims of removed pods.
      *

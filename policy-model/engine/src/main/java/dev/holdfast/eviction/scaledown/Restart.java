@@ -2,6 +2,7 @@ package dev.holdfast.eviction.scaledown;
 
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionCaller;
+import dev.holdfast.eviction.members.DataStep;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
@@ -115,7 +116,7 @@ public final class Restart {
                 new Remedy.InWords(
                         "set updateStrategy.type: RollingUpdate in %s; Recreate deletes all pods at once"
                                 .formatted(pod.workload()));
-        return Eviction.ofData(view, pod, all, now)
+        return Eviction.ofData(view, all, DataStep.STOP, now)
                 .withReasons(reason ->
                         new Reason(
                                 reason.code(),

@@ -5,6 +5,7 @@ import dev.holdfast.eviction.EvictionCaller;
 import dev.holdfast.eviction.EvictionFindings;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.eviction.UnknownRemedies;
+import dev.holdfast.eviction.members.DataStep;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.reason.Reason;
@@ -88,13 +89,18 @@ public final class ScaleDown {
         }
         StatefulSetState statefulSet = staying(view, request.after());
         EvictionAnswer answer = judge(view, statefulSet, statefulSet.replicas(), leaving, now);
+        EvictionAnswer data = ofData(view, request, own, now);
+        if (answer.allowed() && !data.allowed()) {
+            return data;
+        }
         if (answer.allowed()) {
-            return answer.and(
-                    new EvictionAnswer(
-                            EvictionResult.ALLOWED,
-                            List.of(),
-                            List.of(),
-                            LeftClaims.warnings(view, request.after(), own)));
+            return answer.and(data)
+                    .and(
+                            new EvictionAnswer(
+                                    EvictionResult.ALLOWED,
+                                    List.of(),
+                                    List.of(),
+                                    LeftClaims.warnings(view, request.after(), own)));
         }
         // A stop would need no quorum, so a no is not certain while it may be one.
         if (stop.filter(found -> found.result() == EvictionResult.UNKNOWN).isPresent()) {
@@ -105,6 +111,28 @@ public final class ScaleDown {
                         ScaleDownAdvice.withSmallerStep(view, statefulSet, own, answer, now));
         stop.ifPresent(refused -> reasons.addAll(refused.reasons()));
         return new EvictionAnswer(answer.result(), reasons, answer.warnings());
+    }
+
+    /**
+     * Judges the data that goes with the removed members, unless their operator has moved it away.
+     */
+    private static EvictionAnswer ofData(
+            ClusterView view, Request request, List<PodState> own, Instant now) {
+        Optional<OperatorKind> operator = OperatorKind.of(request.after());
+        if (operator.filter(OperatorKind::movesDataFirst).isPresent()) {
+            return EvictionAnswer.ALLOWED;
+        }
+        boolean deletesClaims =
+                request.after().deletesClaims()
+                        || operator.filter(its ->
+                                        its.claims(request.resource())
+                                                == OperatorKind.Claims.DELETED)
+                                .isPresent();
+        return Eviction.ofData(
+                FollowedSize.beforeLowering(view, own),
+                own,
+                new DataStep.Removal(deletesClaims),
+                now);
     }
 
     /** Adds the members of the same policies that other StatefulSets are still removing. */
@@ -154,6 +182,8 @@ public final class ScaleDown {
                                 replicas,
                                 withOthersLeaving(view, statefulSet, last),
                                 now)
+                        .allowed()
+                && ofData(view, Request.of(statefulSet.withReplicas(replicas)), last, now)
                         .allowed();
     }
 

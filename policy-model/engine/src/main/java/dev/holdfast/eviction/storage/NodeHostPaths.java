@@ -2,48 +2,48 @@ package dev.holdfast.eviction.storage;
 
 import dev.holdfast.eviction.members.DrainedPods;
 import dev.holdfast.replica.HostData;
-import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ListedFact;
-import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatefulSetState;
-import dev.holdfast.view.pod.HostPathVolume;
-import dev.holdfast.view.rules.NamedPlaces;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds who keeps data in the hostPaths of a node: the pods that run there, have finished there or
- * wait for it, the workloads without a running pod whose template names the node, and the pods that
- * may have left it since its cordon. Making one looks at every pod and StatefulSet.
- *
- * <p>The cordon's time is the {@code timeAdded} of the taint {@code
- * node.kubernetes.io/unschedulable}; without it, each pod that is younger than the Node counts. A
- * pod cannot have run on the node if its node affinity, its template's {@code nodeName}, an older
- * local volume or a {@code node-role.kubernetes.io/} taint excludes the node.
+ * Finds who has data in the hostPaths of a node: the pods that run there, have finished there or
+ * wait for it, and the workloads that may have left data there, as {@link FormerNodes} tells.
+ * Making one looks at every pod and StatefulSet.
  */
 public final class NodeHostPaths {
+
+    /** What a pod or a workload has to do with a directory on a node. */
+    enum Use {
+        WRITES,
+        ONLY_READS,
+        /** No pod shows the directory, but an earlier pod may have written to it. */
+        MAY_HAVE_LEFT
+    }
+
     /**
      * A pod or a workload that has data in hostPaths.
      *
-     * @param name without its namespace, as {@code --accept-data-loss} takes it
+     * @param name without its namespace, as {@code --accept-data-loss} and {@code --trust} take it
      * @param workload as kubectl names it, such as {@code statefulset/db}
      * @param pod absent unless a pod runs on the node or waits for it
      * @param accepted whether the user accepts the loss
-     * @param supposed whether it runs elsewhere, and only may have left data on the node
+     * @param trusted whether the user has checked that nothing of value was left
      */
     record Writer(
             String namespace,
@@ -51,104 +51,129 @@ public final class NodeHostPaths {
             String workload,
             List<String> paths,
             Optional<PodState> pod,
+            Use use,
             boolean accepted,
-            boolean supposed) {
+            boolean trusted) {
+
         String key() {
             return namespace + "/" + name;
         }
+
+        boolean isGivenUp() {
+            return accepted || trusted;
+        }
     }
+
+    /** A workload that may have left data on the nodes that pass a test. */
+    private record Former(Writer writer, Predicate<NodeState> nodes) {}
 
     /** A CronJob names each Job after itself and the minute of its schedule. */
     private static final Pattern SCHEDULED_MINUTE = Pattern.compile("-\\d{8}$");
 
+    /** Limits the pods that are looked up for one StatefulSet. A policy has no more members. */
+    private static final int MOST_PODS = 1000;
+
     private final ClusterView view;
     private final Map<String, List<Writer>> byNode = new HashMap<>();
+    private final List<Former> former = new ArrayList<>();
 
-    /** The workloads whose pods show where their data is, as {@code namespace/kind/name}. */
+    /** The workloads that have a pod with a hostPath, as {@code namespace/kind/name}. */
     private final Set<String> withPods = new HashSet<>();
-
-    /** The pods with data in a hostPath that are Pending, and may run on several nodes. */
-    private final List<PodState> withoutNode = new ArrayList<>();
-
-    /** The pods with data in a hostPath that may have had a predecessor on another node. */
-    private final List<PodState> successors = new ArrayList<>();
 
     NodeHostPaths(ClusterView view) {
         this.view = view;
         view.forEachPod(this::addPod);
-        withoutNode.forEach(this::addPending);
         view.forEachStatefulSet(this::addStatefulSet);
         view.listed()
-                .all(ListedFact.DeploymentWithHostPaths.class)
+                .all(ListedFact.WorkloadWithHostPaths.class)
+                .filter(its ->
+                        !withPods.contains(its.template().namespace() + "/" + its.workload()))
                 .forEach(its ->
-                        addStopped(
-                                new Writer(
-                                        its.namespace(),
-                                        its.name(),
-                                        "deployment/" + its.name(),
-                                        its.paths(),
-                                        Optional.empty(),
-                                        isAccepted(its.namespace(), its.name()),
-                                        false),
-                                its.affinity()));
+                        addWithoutPod(its.template().name(), its.workload(), its.template()));
     }
 
     /**
      * Returns {@code namespace/name} of all who have data in a hostPath, as {@code
-     * --accept-data-loss} takes them.
+     * --accept-data-loss} and {@code --trust} take them.
      */
-    public static List<String> namesForLoss(ClusterView view) {
-        return new NodeHostPaths(view)
-                .byNode.values().stream().flatMap(List::stream).map(Writer::key).toList();
-    }
-
-    /**
-     * Returns {@code namespace/name} of those who may have left data on a cordoned node, and whose
-     * loss nobody has accepted.
-     */
-    public static List<String> mayHaveLeftData(ClusterView view, String node) {
-        return new NodeHostPaths(view)
-                .mayHaveLeft(node)
-                .filter(writer -> !writer.accepted)
+    public static List<String> names(ClusterView view) {
+        NodeHostPaths all = new NodeHostPaths(view);
+        return Stream.concat(
+                        all.byNode.values().stream().flatMap(List::stream),
+                        all.former.stream().map(Former::writer))
                 .map(Writer::key)
-                .distinct()
-                .sorted()
                 .toList();
     }
 
+    /**
+     * Returns {@code namespace/name} of those who may have left data on a node that nobody has
+     * given up.
+     */
+    public static List<String> mayHaveLeftData(ClusterView view, String node) {
+        return new NodeHostPaths(view)
+                .on(node).stream()
+                        .filter(writer -> writer.use == Use.MAY_HAVE_LEFT && !writer.isGivenUp())
+                        .map(Writer::key)
+                        .distinct()
+                        .toList();
+    }
+
     /** Returns those who have data on a node, sorted by name. */
-    List<Writer> on(String node) {
-        List<Writer> known = byNode.getOrDefault(node, List.of());
-        return Stream.concat(
-                        known.stream(),
-                        mayHaveLeft(node)
-                                .filter(left ->
-                                        known.stream()
-                                                .noneMatch(writer ->
-                                                        writer.key().equals(left.key())
-                                                                && writer.paths.containsAll(
-                                                                        left.paths))))
+    List<Writer> on(String name) {
+        List<Writer> known = byNode.getOrDefault(name, List.of());
+        @Nullable NodeState node = view.node(name);
+        Stream<Writer> left =
+                node == null || node.cordonedSince() == NodeState.OWN_CORDON
+                        ? Stream.empty()
+                        : former.stream().filter(each -> each.nodes.test(node)).map(Former::writer);
+        return Stream.concat(known.stream(), left)
+                .filter(writer -> known.stream().noneMatch(other -> accountsFor(other, writer)))
                 .distinct()
                 .sorted(Comparator.comparing(Writer::key))
                 .toList();
     }
 
-    /** Returns warnings about the directories that pods only read, which are lost with a node. */
-    List<String> warnings(String node) {
-        List<String> warnings = new ArrayList<>();
-        for (PodState pod : view.podsOn(node)) {
-            List<String> paths =
-                    HostPathVolume.paths(
-                            HostData.neededBy(view, pod).stream()
-                                    .filter(volume -> !volume.isDevice())
-                                    .toList());
-            if (!paths.isEmpty() && !pod.finished() && !pod.belongsToNode() && !isOfStorage(pod)) {
-                warnings.add(
-                        "%s mounts the hostPath %s, which is lost with %s. Holdfast does not count it as data, so check that you can restore it"
-                                .formatted(pod.key(), Wording.names(paths), node));
-            }
+    /** Whether the verdict on one writer's directories also settles another entry. */
+    private static boolean accountsFor(Writer writer, Writer other) {
+        return writer.use == Use.WRITES
+                && writer.paths.containsAll(other.paths)
+                && (other.use == Use.ONLY_READS
+                        || (other.use == Use.MAY_HAVE_LEFT && writer.key().equals(other.key())));
+    }
+
+    private void addPod(PodState pod) {
+        if (pod.needs().hostVolumes().isEmpty() || pod.isOwnedBy("Node")) {
+            return;
         }
-        return warnings;
+        // A drain judges the members of a DaemonSet with their database.
+        boolean isDaemon = pod.isOwnedBy("DaemonSet");
+        if (isDaemon && (isOfStorage(pod) || !view.policiesOf(pod).isEmpty())) {
+            return;
+        }
+        List<String> written = HostData.of(view, pod);
+        if (!written.isEmpty()) {
+            DrainedPods.presentOrAwaitedNode(view, pod)
+                    .ifPresent(node -> add(node, writer(pod, Use.WRITES, written)));
+        }
+        if (pod.finished()) {
+            return;
+        }
+        withPods.add(pod.namespace() + "/" + pod.workload());
+        List<String> read = HostData.onlyReadBy(view, pod);
+        if (!read.isEmpty() && !isOfStorage(pod)) {
+            pod.node().ifPresent(node -> add(node, writer(pod, Use.ONLY_READS, read)));
+        }
+        if (!isDaemon
+                && !pod.isOwnedBy("Job")
+                && !written.isEmpty()
+                && FormerNodes.mayFollowAnother(view, pod)) {
+            addFormer(
+                    nameOfWorkload(pod),
+                    pod.workload(),
+                    pod,
+                    written,
+                    node -> FormerNodes.mayInclude(view, pod, node));
+        }
     }
 
     private boolean isOfStorage(PodState pod) {
@@ -157,131 +182,99 @@ public final class NodeHostPaths {
                 .anyMatch(hosts -> hosts.namespace().equals(pod.namespace()));
     }
 
-    private Stream<Writer> mayHaveLeft(String name) {
-        @Nullable NodeState node = view.node(name);
-        return node == null || node.schedulable()
-                ? Stream.empty()
-                : successors.stream()
-                        .filter(pod -> FormerNodes.mayInclude(view, pod, node))
-                        .map(pod -> writer(pod, true));
+    private static String nameOfWorkload(PodState pod) {
+        return pod.workload().substring(pod.workload().indexOf('/') + 1);
     }
 
-    private void addPod(PodState pod) {
-        if (pod.needs().hostPaths().isEmpty() || pod.belongsToNode()) {
-            return;
-        }
-        boolean hasData = !HostData.of(view, pod).isEmpty();
-        if (pod.finished()) {
-            pod.node().filter(_ -> hasData).ifPresent(node -> add(node, writer(pod, false)));
-            return;
-        }
-        if (hasData && !pod.isOwnedBy("Job")) {
-            successors.add(pod);
-        }
-        Optional<String> node = DrainedPods.presentOrAwaitedNode(view, pod);
-        if (node.isEmpty() && hasData) {
-            withoutNode.add(pod);
-            return;
-        }
-        withPods.add(pod.namespace() + "/" + pod.workload());
-        if (hasData) {
-            add(node.orElseThrow(), writer(pod, false));
-        }
-    }
-
-    /**
-     * Its data may be on each node that it names, except where another pod of its workload runs.
-     */
-    private void addPending(PodState pod) {
-        if (withPods.contains(pod.namespace() + "/" + pod.workload())) {
-            namedNodes(pod.constraints().affinity())
-                    .filter(node ->
-                            view.podsOn(node).stream()
-                                    .noneMatch(other ->
-                                            other.namespace().equals(pod.namespace())
-                                                    && other.workload().equals(pod.workload())))
-                    .forEach(node -> add(node, writer(pod, false)));
-        }
-    }
-
-    private Writer writer(PodState pod, boolean supposed) {
+    private Writer writer(PodState pod, Use use, List<String> paths) {
         // One name must cover all runs of a CronJob, because the next may come during the drain.
-        Optional<String> job =
-                pod.owner().filter(_ -> pod.isOwnedBy("Job")).map(PodState.Owner::name);
+        Optional<String> owner =
+                pod.owner()
+                        .filter(_ -> pod.isOwnedBy("Job") || pod.isOwnedBy("DaemonSet"))
+                        .map(PodState.Owner::name);
         String name =
-                job.map(run -> SCHEDULED_MINUTE.matcher(run).replaceFirst(""))
+                owner.map(run -> SCHEDULED_MINUTE.matcher(run).replaceFirst(""))
                         .or(pod::deployment)
                         .orElse(pod.name());
         return new Writer(
                 pod.namespace(),
                 name,
                 pod.workload(),
-                HostData.of(view, pod),
-                Optional.of(pod).filter(_ -> !supposed && !pod.finished()),
-                isAccepted(pod.namespace(), name)
-                        || job.filter(run ->
-                                        isAccepted(pod.namespace(), run)
-                                                || isAccepted(pod.namespace(), pod.name()))
+                paths,
+                Optional.of(pod).filter(_ -> use == Use.WRITES && !pod.finished()),
+                use,
+                isAccepted(pod, name)
+                        || owner.filter(run -> isAccepted(pod, run) || isAccepted(pod, pod.name()))
                                 .isPresent(),
-                supposed);
+                /* trusted= */ false);
     }
 
+    /** Adds a StatefulSet that is stopped, and each pod that it wants and lacks. */
     private void addStatefulSet(StatefulSetState set) {
         PodState template = set.template();
         if (template.needs().hostPaths().isEmpty()
                 || HostData.isDeclaredHarmless(template.annotations())) {
             return;
         }
-        // The consent for its only pod also holds while that pod is being recreated.
-        boolean accepted =
-                isAccepted(set.namespace(), set.name())
-                        || (set.replicas() <= 1 && isAccepted(set.namespace(), set.pod(0).name()));
-        addStopped(
-                new Writer(
-                        set.namespace(),
-                        set.name(),
-                        "statefulset/" + set.name(),
-                        template.needs().hostPaths(),
-                        Optional.empty(),
-                        accepted,
-                        false),
-                template.constraints().affinity());
+        IntStream.range(0, Math.clamp(set.replicas(), 1, MOST_PODS))
+                .mapToObj(set::pod)
+                .filter(made ->
+                        Optional.ofNullable(view.pod(made.namespace(), made.name()))
+                                .filter(pod -> !pod.finished())
+                                .isEmpty())
+                .forEach(made -> addWithoutPod(set.name(), made.workload(), made));
     }
 
-    private void addStopped(Writer workload, NodeAffinity affinity) {
+    private void addWithoutPod(String name, String workload, PodState template) {
+        addFormer(
+                name,
+                workload,
+                template,
+                template.needs().hostPaths(),
+                node ->
+                        template.constraints().affinity().matches(node)
+                                && HostData.toleratesRoleOf(template, node));
+    }
+
+    /**
+     * Trust covers only the pods that existed when it was given, because a later one has left more.
+     */
+    private void addFormer(
+            String name,
+            String workload,
+            PodState pod,
+            List<String> paths,
+            Predicate<NodeState> nodes) {
         // A device may be a USB stick, and no pod shows what it is used for.
-        List<String> paths =
-                workload.paths.stream()
-                        .filter(path -> !path.startsWith("/dev/") && !path.equals("/dev"))
-                        .toList();
-        if (paths.isEmpty() || withPods.contains(workload.namespace + "/" + workload.workload)) {
-            return;
+        List<String> directories =
+                paths.stream().filter(path -> !(path + "/").startsWith("/dev/")).toList();
+        Map<String, Long> trust = view.facts(pod.namespace()).disks().trusted();
+        boolean trusted =
+                Stream.concat(
+                                Stream.of(name),
+                                view.policiesOf(pod).stream().map(policy -> policy.policy().name()))
+                        .anyMatch(its -> trust.getOrDefault(its, -1L) >= pod.created());
+        if (!directories.isEmpty()) {
+            former.add(
+                    new Former(
+                            new Writer(
+                                    pod.namespace(),
+                                    name,
+                                    workload,
+                                    directories,
+                                    Optional.empty(),
+                                    Use.MAY_HAVE_LEFT,
+                                    isAccepted(pod, name) || isAccepted(pod, pod.name()),
+                                    trusted),
+                            nodes));
         }
-        Writer writer =
-                new Writer(
-                        workload.namespace,
-                        workload.name,
-                        workload.workload,
-                        paths,
-                        Optional.empty(),
-                        workload.accepted,
-                        false);
-        namedNodes(affinity).forEach(node -> add(node, writer));
-    }
-
-    /** Returns none for an affinity that selects a pool, such as a zone. */
-    private Stream<String> namedNodes(NodeAffinity affinity) {
-        int[] nodes = affinity.isEmpty() ? new int[0] : view.matching(affinity);
-        return nodes.length == 1 || NamedPlaces.of(affinity).kind() == NamedPlaces.Kind.Nodes
-                ? Arrays.stream(nodes).mapToObj(id -> Objects.requireNonNull(view.node(id)).name())
-                : Stream.empty();
     }
 
     private void add(String node, Writer writer) {
         byNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(writer);
     }
 
-    private boolean isAccepted(String namespace, String name) {
-        return view.facts(namespace).disks().acceptedLoss().contains(name);
+    private boolean isAccepted(PodState pod, String name) {
+        return view.facts(pod.namespace()).disks().acceptedLoss().contains(name);
     }
 }

@@ -11,14 +11,14 @@ import dev.holdfast.eviction.members.ProvingMembers;
 import dev.holdfast.eviction.storage.ReplacedCopy.Clearance;
 import dev.holdfast.eviction.volume.StorageDoubt;
 import dev.holdfast.eviction.volume.VolumeRepair;
-import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.FactRemedy;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.RiskRemedy;
+import dev.holdfast.replica.ClaimOwner;
 import dev.holdfast.replica.DataVolume;
-import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.Copies;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.VolumeState;
 import java.time.Instant;
@@ -95,7 +95,7 @@ final class ReplacedDisks {
 
     private Optional<Clearance> clearance(
             NodeHostPaths.Writer writer, String path, Predicate<String> replaced) {
-        return writer.accepted()
+        return writer.isGivenUp()
                 ? Optional.of(new ReplacedCopy.LossAccepted())
                 : writer.pod()
                         .filter(pod -> MemberDisks.firstRoles(view, pod).findAny().isPresent())
@@ -197,7 +197,7 @@ final class ReplacedDisks {
         waiting.getOrDefault(node, List.of()).forEach(emptied);
         EvictionFindings findings = new EvictionFindings();
         findings.add(images.lose(node, replaced));
-        hostPaths.warnings(node).forEach(findings::lose);
+
         for (VolumeState volume : disks.on(node)) {
             losingMembers(volume, replaced).forEach(emptied);
             if (isLeftToMembers(volume, replaced)) {
@@ -243,51 +243,24 @@ final class ReplacedDisks {
             }
         }
         for (NodeHostPaths.Writer writer : hostPaths.on(node)) {
-            List<String> unproven =
-                    writer.paths().stream()
-                            .filter(path -> clearance(writer, path, replaced).isEmpty())
-                            .toList();
-            String data =
-                    "the data of %s in the hostPath %s"
-                            .formatted(
-                                    writer.key(),
-                                    Wording.names(unproven.isEmpty() ? writer.paths() : unproven));
-            if (!unproven.isEmpty()) {
-                findings.unknown(
-                        writer.supposed()
-                                ? "%s may still be on %s, and would be lost with it: the pod may have run there until the node was cordoned"
-                                        .formatted(data, node)
-                                : "%s would be lost with %s, and nothing says that it exists elsewhere"
-                                        .formatted(data, node),
-                        waysOut(writer));
-            } else if (writer.accepted() && writer.pod().isEmpty()) {
-                findings.lose(
-                        data
-                                + (writer.supposed() ? " may be" : " is")
-                                + " lost for good, which is accepted");
-            }
+            new HostPathText(view, writer, node)
+                    .addTo(
+                            findings,
+                            writer.paths().stream()
+                                    .filter(path -> clearance(writer, path, replaced).isEmpty())
+                                    .toList());
         }
+        view.listed()
+                .all(ListedFact.UnlistedWorkloads.class)
+                .forEach(kind ->
+                        findings.unknown(
+                                "whether a workload has left data in a hostPath is unknown: %s could not be listed"
+                                        .formatted(kind.resource()),
+                                List.of(
+                                        new Remedy.InWords(
+                                                "allow Holdfast to list %s in all namespaces"
+                                                        .formatted(kind.resource())))));
         return findings.answer();
-    }
-
-    /** Returns the advice for hostPaths that nothing clears. */
-    private List<Remedy> waysOut(NodeHostPaths.Writer writer) {
-        List<Remedy> remedies = new ArrayList<>();
-        remedies.add(new FactRemedy.DescribeHostPath(writer.namespace(), writer.workload()));
-        if (writer.supposed()) {
-            remedies.add(
-                    new Remedy.InWords(
-                            "look into that directory on the node, and copy what you need"));
-        }
-        if (writer.pod().map(view::policiesOf).orElse(List.of()).isEmpty()) {
-            remedies.add(
-                    new Remedy.InWords(
-                            "if it is only a cache, and no policy selects the pod, give its workload or pod template the annotation "
-                                    + WellKnown.DATA
-                                    + "=none"));
-        }
-        remedies.add(new RiskRemedy.AcceptLossWithNode(List.of(writer.key())));
-        return remedies;
     }
 
     /** Warns that a copy must be rebuilt, and if it may have writes that no other copy has. */
@@ -329,6 +302,13 @@ final class ReplacedDisks {
                             new FactRemedy.DescribeStorage("PersistentVolume", volume.name()),
                             copyOrDelete(copy)));
         }
+        Optional<String> awaited = awaitedPod(volume);
+        if (awaited.isPresent()) {
+            return EvictionAnswer.unknown(
+                    "%s on %s belongs to %s, which its StatefulSet has not recreated yet"
+                            .formatted(subject, copy.node(), awaited.get()),
+                    List.of(new Remedy.WaitForNewPod(awaited.get())));
+        }
         List<Remedy> remedies = new ArrayList<>();
         VolumeRepair.of(view, view.volume(volume.name()))
                 .flatMap(repair -> repair.remedy(copy.node()))
@@ -344,6 +324,17 @@ final class ReplacedDisks {
                                 copy.claim().isPresent() ? "" : ", which has no " + lacking + ",",
                                 copy.node()),
                 remedies);
+    }
+
+    /**
+     * Returns the name of the pod that a volume's StatefulSet wants, if that pod does not exist.
+     */
+    private Optional<String> awaitedPod(VolumeState volume) {
+        return Optional.ofNullable(view.boundClaim(volume.name()))
+                .filter(_ -> view.usersOf(volume.name()).isEmpty())
+                .flatMap(claim -> ClaimOwner.of(view, claim.namespace(), claim.name()))
+                .filter(ClaimOwner::isWanted)
+                .map(owner -> owner.pod().name());
     }
 
     /** Returns the advice for data that exists nowhere else. */

@@ -2,6 +2,7 @@ package dev.holdfast.move.check;
 
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.members.DataStep;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.eviction.members.Rebuild;
 import dev.holdfast.fit.NodeFit;
@@ -95,10 +96,18 @@ public final class MoveCheck {
     public MoveDecision of(PodState pod, Aim aim) {
         MoveDecision decision = decide(pod, aim);
         if (decision instanceof Go go && go.deletesData()) {
-            EvictionAnswer disk = Rebuild.ofDisk(view, pod, now);
-            return disk.allowed() ? decision : Refused.of(Cause.CANNOT_REBUILD, disk);
+            Optional<Refused> refused =
+                    againstDisk(pod, go.claims().isEmpty() ? DataStep.MOVE : DataStep.NEW_CLAIMS);
+            return refused.isPresent() ? refused.get() : decision;
         }
         return decision;
+    }
+
+    private Optional<Refused> againstDisk(PodState pod, DataStep step) {
+        EvictionAnswer disk = Rebuild.ofDisk(view, pod, step, now);
+        return disk.allowed()
+                ? Optional.empty()
+                : Optional.of(Refused.of(Cause.CANNOT_REBUILD, disk));
     }
 
     /**
@@ -267,7 +276,12 @@ public final class MoveCheck {
                                                 || better.contains(one.node().name()))))
                 .or(() -> notModelled(pod))
                 .or(() -> OwnerChecks.againstNextPod(view, pod))
-                .or(() -> deletesData ? againstRebuild(pod) : Optional.empty())
+                .or(() -> deletesData ? againstRebuild(pod, DataStep.MOVE) : Optional.empty())
+                // The eviction asks about the data too, and a query or the user may yet prove it.
+                .or(() ->
+                        deletesData && !eviction.allowed()
+                                ? againstDisk(pod, DataStep.MOVE)
+                                : Optional.empty())
                 .or(() -> againstEviction(pod))
                 .<MoveDecision>map(refused -> refused)
                 .orElseGet(() ->
@@ -303,7 +317,7 @@ public final class MoveCheck {
                         || !held
                         || (unparkable.isEmpty() && owner.parallel() && pod.ready());
         Optional<Refused> against =
-                againstRebuild(pod)
+                againstRebuild(pod, DataStep.NEW_CLAIMS)
                         .or(claims::againstDeletion)
                         .or(next::withoutRoom)
                         .or(() ->
@@ -322,8 +336,8 @@ public final class MoveCheck {
             return against.get();
         }
         List<String> cautions = new ArrayList<>(cautions(pod));
-        cautions.addAll(new MoveCautions(view, pod, now).ofDeleting(claims.old()));
-        for (String loss : Rebuild.of(view, pod, now).losses()) {
+        cautions.addAll(new MoveCautions(view, pod, now).ofDeleting());
+        for (String loss : Rebuild.of(view, pod, DataStep.NEW_CLAIMS, now).losses()) {
             cautions.add(loss + ". If its disk can come back, wait for it.");
         }
         if (parks && !owner.parallel()) {
@@ -371,8 +385,8 @@ public final class MoveCheck {
         return new Refused(unparkable.cause(), unparkable.unknown(), unparkable.why(), toDo);
     }
 
-    private Optional<Refused> againstRebuild(PodState pod) {
-        EvictionAnswer answer = Rebuild.of(view, pod, now);
+    private Optional<Refused> againstRebuild(PodState pod, DataStep step) {
+        EvictionAnswer answer = Rebuild.of(view, pod, step, now);
         return answer.allowed()
                 ? Optional.empty()
                 : Optional.of(Refused.of(Cause.CANNOT_REBUILD, answer));

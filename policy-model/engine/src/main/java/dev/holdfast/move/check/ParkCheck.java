@@ -4,6 +4,7 @@ import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
+import dev.holdfast.eviction.members.DataStep;
 import dev.holdfast.eviction.members.Rebuild;
 import dev.holdfast.eviction.scaledown.Parking;
 import dev.holdfast.move.check.MoveDecision.Aim;
@@ -48,7 +49,7 @@ public final class ParkCheck {
         }
         boolean deletesData = !Parking.of(view, List.of(pod), now).losses().isEmpty();
         if (deletesData) {
-            EvictionAnswer rebuild = Rebuild.of(view, pod, now);
+            EvictionAnswer rebuild = Rebuild.of(view, pod, DataStep.NEW_CLAIMS, now);
             if (!rebuild.allowed()) {
                 return rebuild.reasons().stream()
                                 .flatMap(reason -> reason.remedies().stream())

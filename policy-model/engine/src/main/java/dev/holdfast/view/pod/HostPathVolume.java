@@ -11,16 +11,22 @@ import java.util.List;
  * @param ifMember whether it holds data only if a policy selects the pod. Otherwise the pod is an
  *     agent, such as most DaemonSets, or the device is no disk
  * @param writers the images, without their tags, of the containers that may write to it
+ * @param readDirectory whether it is a directory that the pod only reads, and the pod is no agent
  */
 public record HostPathVolume(
-        String path, String name, boolean hasData, boolean ifMember, List<String> writers) {
+        String path,
+        String name,
+        boolean hasData,
+        boolean ifMember,
+        List<String> writers,
+        boolean readDirectory) {
     public HostPathVolume {
         writers = List.copyOf(writers);
     }
 
     /** Creates a volume whose data does not depend on a policy. */
     public HostPathVolume(String path, String name, boolean hasData, List<String> writers) {
-        this(path, name, hasData, false, writers);
+        this(path, name, hasData, false, writers, false);
     }
 
     /** Whether another member's hostPath is meant for the same data. */

@@ -93,7 +93,8 @@ final class FirstOrdinalsTest {
                                         Optional.empty(),
                                         false,
                                         Optional.empty(),
-                                        /* parallel= */ true)));
+                                        /* parallel= */ true,
+                                        0)));
     }
 
     /** Tries each order and each preferred zone, and counts the zones of the first three pods. */

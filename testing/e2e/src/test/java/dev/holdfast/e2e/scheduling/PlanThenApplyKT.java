@@ -147,6 +147,16 @@ final class PlanThenApplyKT {
     }
 
     @Test
+    void aTemplateThatNoLongerMountsThePvcGetsNoYes() {
+        UpdateTrial.Outcome outcome =
+                new UpdateTrial(cluster, RunningWorkload.etcd("Parallel"))
+                        .replacing(RunningWorkload.MOUNT, "");
+
+        assertThat(outcome.fault()).contains("the data is left behind");
+        assertThat(outcome.summary()).startsWith("Unknown:").contains("PVC data-db-");
+    }
+
+    @Test
     void aNewVariableHangsARollingUpdate() {
         UpdateTrial.Outcome outcome =
                 new UpdateTrial(cluster, RunningWorkload.web(1, true, "{type: RollingUpdate}"))

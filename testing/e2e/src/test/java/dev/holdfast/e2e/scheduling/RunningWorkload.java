@@ -11,6 +11,9 @@ import java.util.random.RandomGenerator;
  * @param quorum whether it needs a majority of its pods
  */
 record RunningWorkload(String manifest, List<String> down, boolean quorum) {
+    /** The end of the container of a workload with a PVC. */
+    static final String MOUNT = ", volumeMounts: [{name: data, mountPath: /data}]";
+
     private static final String APART =
             "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{labelSelector: {matchLabels: {app: db}}, topologyKey: kubernetes.io/hostname}]}}";
 
@@ -111,10 +114,16 @@ record RunningWorkload(String manifest, List<String> down, boolean quorum) {
           template: {
             metadata: {labels: {app: db}, annotations: {holdfast.dev/ready-after: 100ms}},
             spec: {
-              containers: [{name: main, image: "%s", env: [{name: LEVEL, value: info}], resources: {requests: {cpu: "%d"}}}],
+              containers: [{name: main, image: "%s", env: [{name: LEVEL, value: info}], resources: {requests: {cpu: "%d"}}%s}],
               nodeSelector: {kubernetes.io/os: linux},
               %s}}}
         """
-                .formatted(kind, spec, image, cores, podSpec);
+                .formatted(
+                        kind,
+                        spec,
+                        image,
+                        cores,
+                        spec.contains("volumeClaimTemplates") ? MOUNT : "",
+                        podSpec);
     }
 }

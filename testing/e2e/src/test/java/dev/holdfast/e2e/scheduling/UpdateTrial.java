@@ -7,6 +7,7 @@ import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.CommandResult;
 import dev.holdfast.harness.Namespaced;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.io.IOException;
@@ -39,8 +40,8 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
  * Starts a workload, plans an edit of its manifest, and applies that edit to the real controller. A
- * yes is wrong if the update does not end, if a quorum is lost on the way, or if a goal fails at
- * the end. Use an instance once.
+ * yes is wrong if the update does not end, if a quorum is lost on the way, if a pod no longer
+ * mounts its PVC, or if a goal fails at the end. Use an instance once.
  */
 final class UpdateTrial {
     private static final YAMLMapper YAML = new YAMLMapper();
@@ -199,6 +200,7 @@ final class UpdateTrial {
                 !workload.quorum() || Math.min(before, after) < 3
                         ? 0
                         : isOperated() ? 1 : Math.min(before, after) / 2 + 1;
+        Map<String, Set<String>> claims = mountedClaims();
         Set<String> serving = ConcurrentHashMap.newKeySet();
         AtomicBoolean lostQuorum = new AtomicBoolean();
         BiConsumer<Pod, Boolean> see =
@@ -226,8 +228,35 @@ final class UpdateTrial {
                 return Optional.of("the update does not end");
             }
         }
+        Map<String, Set<String>> kept = mountedClaims();
+        if (claims.keySet().stream()
+                .anyMatch(pod ->
+                        kept.containsKey(pod) && !kept.get(pod).containsAll(claims.get(pod)))) {
+            return Optional.of("the data is left behind");
+        }
         Run survive = ask("survive");
         return Optional.of("a goal fails: " + survive.out()).filter(_ -> survive.exitCode() == 1);
+    }
+
+    /** Returns the PVCs that the containers of each pod mount, by the pod's name. */
+    private Map<String, Set<String>> mountedClaims() {
+        Map<String, Set<String>> claims = new TreeMap<>();
+        for (Pod pod : cluster.in(namespace).pods()) {
+            Set<String> mounted =
+                    pod.getSpec().getContainers().stream()
+                            .flatMap(container -> container.getVolumeMounts().stream())
+                            .map(VolumeMount::getName)
+                            .collect(Collectors.toSet());
+            claims.put(
+                    pod.getMetadata().getName(),
+                    pod.getSpec().getVolumes().stream()
+                            .filter(volume ->
+                                    volume.getPersistentVolumeClaim() != null
+                                            && mounted.contains(volume.getName()))
+                            .map(volume -> volume.getPersistentVolumeClaim().getClaimName())
+                            .collect(Collectors.toSet()));
+        }
+        return claims;
     }
 
     private record PodEvents(BiConsumer<Pod, Boolean> see) implements ResourceEventHandler<Pod> {
