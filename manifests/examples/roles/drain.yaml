@@ -13,7 +13,7 @@ rules:
 - {apiGroups: [storage.k8s.io], resources: [storageclasses, csinodes, csidrivers], verbs: [list, watch]}
 - {apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [list, watch]}
 - {apiGroups: [holdfast.dev], resources: [dataplacementpolicies, datareports], verbs: [list, watch]}
-# For the Leases of nodes. Only a drain without --replace runs without it: a Ready node then counts as alive, and is back after --restart-wait.
+# For the Leases of nodes. Only a drain without --replace runs without it: a Ready node then counts as alive.
 - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [get]}
 # For --replace with LINSTOR or Mayastor.
 - {apiGroups: [snapshot.storage.k8s.io], resources: [volumesnapshotcontents], verbs: [list]}

@@ -102,7 +102,7 @@ public final class DrainCommand implements Callable<Integer> {
             names = "--restart-wait",
             paramLabel = "DURATION",
             description =
-                    "how long a node may take to go down after your command has ended. Set 0s if the command restarts nothing, or itself waits for the node (default: 90s; 0s for true, echo, printf and sleep, and if there is neither a command nor --replace)")
+                    "how long a node may take to go down after your command has ended. Without --replace, a node that stays up for that long counts as back. Set 0s if the command restarts nothing (default: stop the drain if a node stays up for 90s; 0s for true, echo, printf and sleep, and if there is neither a command nor --replace)")
     private Optional<Duration> restartWait = Optional.empty();
 
     @Option(names = "--force", description = "also evict pods that have no controller")
@@ -248,7 +248,9 @@ public final class DrainCommand implements Callable<Integer> {
                         Flag.ACCEPT_PAUSE,
                         acceptPause,
                         Flag.ASK,
-                        reader.asks());
+                        reader.asks(),
+                        Flag.RESTART_WAIT,
+                        restartWait.isPresent());
         Set<Flag> flags =
                 given.keySet().stream()
                         .filter(given::get)

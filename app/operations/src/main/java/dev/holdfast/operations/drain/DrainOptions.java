@@ -51,7 +51,10 @@ public record DrainOptions(
         ACCEPT_PAUSE,
 
         ASK,
-        REQUIRE_REPORTED
+        REQUIRE_REPORTED,
+
+        /** The user has given {@code --restart-wait}, so its value is not the default. */
+        RESTART_WAIT
     }
 
     boolean has(Flag flag) {
@@ -90,13 +93,21 @@ public record DrainOptions(
     }
 
     /**
-     * Returns after how long a node that has not gone down counts as back. Empty if it must go
-     * down: a node that is replaced late must not get pods again first.
+     * Returns how long to wait for a node to go down. Empty if only the timeout ends that wait: a
+     * node that is replaced late must not get pods again first.
      */
     Optional<Duration> timeToGoDown() {
         return replaces() && (command.isEmpty() || !restartWait.isZero())
                 ? Optional.empty()
                 : Optional.of(restartWait);
+    }
+
+    /**
+     * Returns whether a node that stays up stops the drain. Its command may only have scheduled the
+     * reboot, which would then overlap with the next wave.
+     */
+    boolean requiresRestart() {
+        return !restartWait.isZero() && !has(Flag.RESTART_WAIT);
     }
 
     /**

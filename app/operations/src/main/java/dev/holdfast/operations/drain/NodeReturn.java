@@ -12,12 +12,18 @@ import java.util.Optional;
  * Watches whether a node is back after the user's command. A command such as {@code ssh {} reboot}
  * often ends before the node goes down, so a node that is still Ready is not back yet.
  *
- * <p>A node is back once it has a new bootID, was NotReady and is Ready again, or has stayed up for
- * all of {@code --restart-wait} while its kubelet renews its Lease.
+ * <p>A node is back once it has a new bootID, or was NotReady and is Ready again. A node that stays
+ * up is back only if the user has given {@code --restart-wait}, or the command can restart nothing.
  */
 final class NodeReturn {
     /** By then Kubernetes has marked a node NotReady whose kubelet is silent. */
     static final Duration SILENCE = Duration.ofSeconds(60);
+
+    /** What to do after a node that stayed up has stopped the drain. */
+    static final List<String> IF_NOT_RESTARTED =
+            List.of(
+                    "If your command only schedules the reboot, add --restart-wait with more than that delay, such as --restart-wait 10m.",
+                    "If your command restarts nothing, add --restart-wait 0s.");
 
     /** Kubelets renew their Leases every ten seconds. */
     private static final Duration BETWEEN_READS = Duration.ofSeconds(1);
@@ -25,7 +31,7 @@ final class NodeReturn {
     /** Where a node is on its way back. */
     enum State {
         RESTARTED,
-        /** It has not gone down for so long that its command is taken to restart nothing. */
+        /** It has not gone down in the time allowed, and its kubelet still renews its Lease. */
         STAYED_UP,
         /** It is gone, as {@code --replace} expects. */
         REPLACED,

@@ -61,6 +61,7 @@ final class Wave {
     private Instant nextRemoval = Instant.MIN;
     private final Set<String> announced = new HashSet<>();
     private Instant storagePolled = Instant.EPOCH;
+    private boolean restartIsMissing;
 
     Wave(
             DrainContext context,
@@ -114,7 +115,9 @@ final class Wave {
             cluster.awaitChange(DrainContext.TICK);
         }
         if (steps.haveFailed()) {
-            throw steps.failure();
+            throw restartIsMissing
+                    ? steps.failure().followedBy(NodeReturn.IF_NOT_RESTARTED)
+                    : steps.failure();
         }
     }
 
@@ -289,6 +292,14 @@ final class Wave {
         Map<NodeReturn.State, List<NodeStep>> by = new TreeMap<>();
         for (NodeStep step : steps.in(Stage.RETURNING)) {
             NodeReturn.State state = step.comeback.orElseThrow().state();
+            if (state == NodeReturn.State.STAYED_UP && options.requiresRestart()) {
+                restartIsMissing = true;
+                steps.giveUp(
+                        step,
+                        "%s did not go down within %s after its command, and may still reboot"
+                                .formatted(step.name, DrainProgress.text(options.restartWait())));
+                continue;
+            }
             Optional<String> lacks = NodeReturn.lacks(state);
             // A node that stays up gets all of --restart-wait, and time for its kubelet to prove by
             // a heartbeat that it runs.

@@ -39,10 +39,56 @@ final class DrainTest extends Drains {
     }
 
     @Test
-    void aCommandThatRestartsNothingCostsTheRestartWait() throws CommandFailed {
+    void aNodeThatStaysUpStopsTheDrainBeforeTheNextWave() {
         cluster.command = _ -> FakeCluster.ends(0);
 
-        drain(List.of("a1"));
+        assertThat(stopped(List.of("a1", "b1")))
+                .contains(
+                        "a1 did not go down within 1m30s after its command",
+                        "--restart-wait 10m",
+                        "--restart-wait 0s",
+                        "Still cordoned: a1");
+
+        assertThat(cluster.elapsed()).isBetween(Duration.ofSeconds(90), Duration.ofSeconds(110));
+        assertThat(cluster.commands).containsExactly("a1");
+        assertThat(cluster.cordoned()).containsExactly("a1");
+    }
+
+    @Test
+    void aLongerRestartWaitContinuesTheDrainWithoutASecondReboot() throws CommandFailed {
+        cluster.command =
+                node -> {
+                    cluster.after(300, () -> cluster.reboot(node));
+                    return FakeCluster.ends(0);
+                };
+        assertThat(stopped(List.of("a1", "b1"))).contains("a1 did not go down");
+        restartSeconds = 600;
+
+        drain(List.of("a1", "b1"), Flag.RESTART_WAIT);
+
+        assertThat(cluster.commands).containsExactly("a1", "b1");
+        assertThat(cluster.reboots).containsExactly("a1", "b1");
+        assertThat(cluster.zonesDown).isOne();
+        assertNothingIsLeft();
+    }
+
+    @Test
+    void noRestartWaitContinuesADrainWhoseCommandRestartsNothing() throws CommandFailed {
+        cluster.command = _ -> FakeCluster.ends(0);
+        assertThat(stopped(List.of("a1", "b1"))).contains("a1 did not go down");
+        restartSeconds = 0;
+
+        drain(List.of("a1", "b1"), Flag.RESTART_WAIT);
+
+        assertThat(cluster.commands).containsExactly("a1", "b1");
+        assertNothingIsLeft();
+    }
+
+    @Test
+    void aNodeThatStaysUpIsBackAfterTheUsersOwnRestartWait() throws CommandFailed {
+        cluster.command = _ -> FakeCluster.ends(0);
+
+        drain(List.of("a1"), Flag.RESTART_WAIT);
 
         assertThat(cluster.elapsed()).isBetween(Duration.ofSeconds(90), Duration.ofSeconds(110));
         assertThat(out.toString())
