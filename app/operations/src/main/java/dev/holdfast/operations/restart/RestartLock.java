@@ -31,19 +31,21 @@ final class RestartLock implements AutoCloseable {
         this.journal = new LeaseJournal(api, LeaseJournal.MOVE_PREFIX + UUID.randomUUID());
     }
 
-    /** Takes the Lease. If the user may not, it prints a warning and goes on without. */
-    void acquire(DrainProgress progress) throws CommandFailed {
+    /** Throws if the user may not take and release the Lease. */
+    void requirePermissions() throws CommandFailed {
         List<Permission> missing = DrainPermissions.missingForLease(api);
-        if (missing.isEmpty()) {
-            journal.acquire(MAX_WAIT, progress);
-            held = true;
-        } else {
-            progress.say(
-                    DrainProgress.Event.note,
-                    List.of(),
-                    "Warning: this runs without a lock, because you may not %s. Start no other move or drain until it has ended"
+        if (!missing.isEmpty()) {
+            throw new CommandFailed(
+                    ExitCode.UNAVAILABLE,
+                    "you may not %s; no pod was evicted. The Lease keeps drains and other moves from evicting pods at the same time. manifests/examples/roles/drain.yaml grants these permissions"
                             .formatted(Permission.text(missing)));
         }
+    }
+
+    /** Takes the Lease, after a short wait if a drain or another move holds it. */
+    void acquire(DrainProgress progress) throws CommandFailed {
+        journal.acquire(MAX_WAIT, progress);
+        held = true;
     }
 
     /**

@@ -147,6 +147,7 @@ public record RestartSession(
                 RestartLock lock = new RestartLock(api)) {
             // Without retries, so that the user learns at once if the cluster cannot be read.
             view.refresh();
+            lock.requirePermissions();
             DrainCluster cluster =
                     new ApiDrainCluster(
                             api,
