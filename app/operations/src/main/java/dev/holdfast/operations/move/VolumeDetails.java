@@ -129,8 +129,8 @@ record VolumeDetails(List<PersistentVolume> all) {
     }
 
     /**
-     * Returns a warning for each new claim that asks for less than its old volume has. A
-     * volumeClaimTemplate keeps its size when a claim is expanded.
+     * Returns a warning for each new claim that asks for less than its old volume has. A volume may
+     * be larger than its claim requested, as a whole local disk is.
      */
     List<String> smaller(Go go, Map<String, PersistentVolumeClaimSpec> templates) {
         List<String> warnings = new ArrayList<>();

@@ -2,6 +2,7 @@ package dev.holdfast.move.check;
 
 import dev.holdfast.move.check.MoveDecision.Cause;
 import dev.holdfast.move.check.MoveDecision.Refused;
+import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.replica.DataPins;
 import dev.holdfast.replica.DataVolume;
@@ -14,7 +15,10 @@ import dev.holdfast.view.Copies;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.whatif.WhatIf;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,6 +33,14 @@ import org.jspecify.annotations.Nullable;
  * @param pod without the pins to the nodes of its old data
  */
 record NewClaims(List<ClaimState> old, ClusterView view, PodState pod) {
+    private static final List<Map.Entry<String, Long>> UNITS =
+            List.of(
+                    Map.entry("Ti", 1L << 40),
+                    Map.entry("Gi", 1L << 30),
+                    Map.entry("Mi", 1L << 20),
+                    Map.entry("G", 1_000_000_000L),
+                    Map.entry("M", 1_000_000L));
+
     static NewClaims of(ClusterView view, StatefulSetState owner, PodState pod) {
         List<ClaimState> old =
                 owner.claimsOf(pod).stream()
@@ -73,7 +85,47 @@ record NewClaims(List<ClaimState> old, ClusterView view, PodState pod) {
                                                 Wording.names(others.stream().sorted().toList()))));
             }
         }
-        return Optional.empty();
+        return againstShrinking();
+    }
+
+    /**
+     * Refuses if a new claim would be smaller than the old one. A volumeClaimTemplate keeps its
+     * size when its claims are expanded. Holdfast cannot create a larger claim first, because the
+     * StatefulSet controller recreates the missing claims of a Pending pod at any moment.
+     */
+    private Optional<Refused> againstShrinking() {
+        List<String> why = new ArrayList<>();
+        for (ClaimState claim : old) {
+            @Nullable ClaimState made = view.claim(claim.namespace(), claim.name());
+            long size = made == null ? 0 : made.request().size();
+            if (size > 0 && size < claim.request().size()) {
+                why.add(
+                        "PVC %s requests %s, but its volumeClaimTemplate would recreate it with %s, so the data may not fit"
+                                .formatted(
+                                        claim.name(), bytes(claim.request().size()), bytes(size)));
+            }
+        }
+        if (why.isEmpty()) {
+            return Optional.empty();
+        }
+        String owner = pod.owner().orElseThrow().name();
+        ToDo enlarge =
+                ToDo.of(
+                        "raise the size in the manifest or chart of StatefulSet %s. Kubernetes does not let you edit a volumeClaimTemplate, so then delete the StatefulSet without its pods, and apply it again"
+                                .formatted(owner),
+                        Kubectl.of(pod.namespace(), "delete", "statefulset", owner)
+                                + " --cascade=orphan");
+        return Optional.of(new Refused(Cause.OWNER, false, why, List.of(enlarge)));
+    }
+
+    /** Formats a size without rounding, because the user copies it into a manifest. */
+    private static String bytes(long thousandths) {
+        long bytes = Math.ceilDiv(thousandths, 1000);
+        return UNITS.stream()
+                .filter(unit -> bytes % unit.getValue() == 0)
+                .map(unit -> bytes / unit.getValue() + unit.getKey())
+                .min(Comparator.comparingInt(String::length))
+                .orElse(Long.toString(bytes));
     }
 
     /** Why a new volume may be made anywhere; empty if it is made where the pod will run. */
