@@ -1,4 +1,5 @@
 # The permissions of holdfast drain and holdfast move --to-copies. Bind both roles to the user who runs them.
+# To query databases and give members new PVCs, as drain --replace and move do, use replace.yaml.
 # Only nodes and pods require watch. Without it, the drain lists the other kinds repeatedly, which is slow in a large cluster.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

@@ -69,11 +69,13 @@ abstract class JudgedCommand implements Callable<Integer> {
         if (reader.isLive()) {
             try (KubernetesClient client = reader.cluster().client(1)) {
                 MemberSteps steps = target.steps(new ApiServerMember(client, pod), out);
-                run(
-                        steps,
-                        new MoveSession(client, reader, pod, mayDeleteVolumes(), yes, out, err),
-                        target.dryRun,
-                        out);
+                MoveSession session =
+                        new MoveSession(client, reader, pod, mayDeleteVolumes(), yes, out, err);
+                try {
+                    run(steps, session, target.dryRun, out);
+                } catch (CommandFailed e) {
+                    throw session.withMissingPermissions(e);
+                }
             }
         } else {
             Questions dump = reader.asked(reader.read(err), _ -> false, err);

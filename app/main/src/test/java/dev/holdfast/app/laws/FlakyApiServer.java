@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.holdfast.app.Run;
 import dev.holdfast.kube.ClusterClient;
+import dev.holdfast.kube.Permission;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -17,11 +18,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Answers the lists of a recorded cluster on loopback, and lets the requests for one path fail. */
 final class FlakyApiServer implements AutoCloseable {
@@ -32,6 +36,16 @@ final class FlakyApiServer implements AutoCloseable {
             Pattern.compile("/(?:api/(v1)|apis/([^/]+/[^/]+))(?:/namespaces/([^/]+))?/([^/]+)");
 
     final Set<String> asked = new ConcurrentSkipListSet<>();
+
+    /** What the access reviews have asked about. */
+    final Set<Permission> reviewed = ConcurrentHashMap.newKeySet();
+
+    /** The permissions that the list requests would have needed. */
+    final Set<Permission> listed = ConcurrentHashMap.newKeySet();
+
+    /** Answers the access reviews. Watches are never allowed, so a watched view lists again. */
+    volatile Predicate<Permission> grants = _ -> false;
+
     private final Recorded cluster;
     private final HttpServer server =
             HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 8);
@@ -85,10 +99,11 @@ final class FlakyApiServer implements AutoCloseable {
             }
             Optional<Object> found =
                     code == 200
-                            ? content(
-                                    path, Objects.toString(exchange.getRequestURI().getQuery(), ""))
+                            ? content(exchange)
                             : Optional.of(
-                                    Map.of("kind", "Status", "code", code, "message", "not now"));
+                                    Map.of(
+                                            "kind", "Status", "code", code, "message", "not now",
+                                            "details", Map.of()));
             if (code != SILENCE) {
                 byte[] body = Recorded.JSON.writeValueAsBytes(found.orElse(Map.of()));
                 // Without this, each answer on a kept connection waits for a delayed ACK.
@@ -99,13 +114,34 @@ final class FlakyApiServer implements AutoCloseable {
         }
     }
 
-    private Optional<Object> content(String path, String query) {
+    private boolean allows(HttpExchange review) {
+        JsonNode about =
+                Recorded.JSON.readTree(review.getRequestBody()).at("/spec/resourceAttributes");
+        String subresource = about.path("subresource").asString("");
+        Permission permission =
+                new Permission(
+                        about.path("verb").asString(""),
+                        about.path("group").asString(""),
+                        about.path("resource").asString("")
+                                + (subresource.isEmpty() ? "" : "/" + subresource),
+                        about.path("namespace").asString(""),
+                        about.path("name").asString(""));
+        reviewed.add(permission);
+        return !permission.verb().equals("watch") && grants.test(permission);
+    }
+
+    private Optional<Object> content(HttpExchange exchange) {
+        String path = exchange.getRequestURI().getPath();
+        String query = Objects.toString(exchange.getRequestURI().getQuery(), "");
         if (path.endsWith("/selfsubjectaccessreviews")) {
-            // So a watched view lists again.
-            return Optional.of(Map.of("status", Map.of("allowed", false)));
+            return Optional.of(Map.of("status", Map.of("allowed", allows(exchange))));
         }
         Matcher list = LIST.matcher(path);
         if (list.matches()) {
+            String apiGroup = Objects.toString(list.group(2), "").split("/", -1)[0];
+            listed.add(
+                    Permission.to("list", apiGroup, list.group(4))
+                            .in(Objects.toString(list.group(3), "")));
             return Optional.of(
                     Map.of(
                             "items",

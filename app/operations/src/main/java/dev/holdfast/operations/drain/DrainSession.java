@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -152,10 +153,16 @@ public final class DrainSession {
                                 progress,
                                 trust);
                 NodeRetirement copies = retirement.create(context, api, view);
-                DrainPermissions.require(
-                        api,
-                        namespaces(read, chosen),
-                        options.replaces() ? DrainPermissions.toReplace(view, copies) : List.of());
+                if (options.replaces()) {
+                    DrainPermissions.requireToReplace(
+                            api,
+                            namespaces(read, chosen),
+                            DrainPermissions.toReplace(view, copies),
+                            namespacesOfDisks(read, chosen),
+                            progress);
+                } else {
+                    DrainPermissions.require(api, namespaces(read, chosen));
+                }
                 Thread farewell = new Thread(() -> interrupted(marks, journal));
                 Runtime.getRuntime().addShutdownHook(farewell);
                 try {
@@ -212,6 +219,19 @@ public final class DrainSession {
                         namespaces.add(pod.namespace());
                     }
                 });
+        return namespaces;
+    }
+
+    /** Returns the namespaces of the members that have a disk on one of the nodes. */
+    private static SortedSet<String> namespacesOfDisks(Questions read, List<String> nodes) {
+        SortedSet<String> namespaces = new TreeSet<>();
+        Set<String> replaced = Set.copyOf(nodes);
+        ClusterView view = read.databases().view();
+        view.forEachPod(pod -> {
+            if (MemberDisks.nodesOf(view, pod).anyMatch(replaced::contains)) {
+                namespaces.add(pod.namespace());
+            }
+        });
         return namespaces;
     }
 

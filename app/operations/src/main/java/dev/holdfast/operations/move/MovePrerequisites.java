@@ -6,6 +6,7 @@ import dev.holdfast.exit.ExitCode;
 import dev.holdfast.kube.Permission;
 import dev.holdfast.move.check.MoveDecision.Go;
 import dev.holdfast.operations.drain.KubeletLeases;
+import dev.holdfast.operations.drain.ResyncPermissions;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -29,8 +30,12 @@ record MovePrerequisites(KubernetesClient client, String namespace) {
         return may(Permission.to("list", "", "pods"));
     }
 
-    /** Throws if the user lacks a permission that this kind of move needs. */
-    void requirePermissions(Go go) throws CommandFailed {
+    /**
+     * Throws if the user lacks a permission that this kind of move needs.
+     *
+     * @param policy the name of the member's policy, which {@link #withoutHoldfast} reads
+     */
+    void requirePermissions(Go go, String policy) throws CommandFailed {
         Permission patch =
                 Permission.to("patch", "apps", "statefulsets")
                         .named(go.pod().owner().map(it -> it.name()).orElse(""));
@@ -44,6 +49,7 @@ record MovePrerequisites(KubernetesClient client, String namespace) {
                             case EVICT_AND_EMPTY -> List.of(patch, evict);
                         });
         needed.add(Permission.to("get", "", "pods").named(go.pod().name()));
+        needed.add(Permission.to("get", Kinds.POLICY.group(), Kinds.POLICY.plural()).named(policy));
         for (String verb : List.of("get", "delete")) {
             go.claims()
                     .forEach(claim ->
@@ -54,6 +60,7 @@ record MovePrerequisites(KubernetesClient client, String namespace) {
         needed.replaceAll(permission -> permission.in(namespace));
         if (!go.claims().isEmpty()) {
             needed.add(KubeletLeases.PERMISSION);
+            needed.add(Permission.to("list", "", "persistentvolumes"));
         }
         List<Permission> missing = new ArrayList<>();
         for (Permission permission : needed) {
@@ -64,7 +71,8 @@ record MovePrerequisites(KubernetesClient client, String namespace) {
         if (!missing.isEmpty()) {
             throw new CommandFailed(
                     ExitCode.UNAVAILABLE,
-                    "you may not %s; nothing was changed".formatted(Permission.text(missing)));
+                    "you may not %s; nothing was changed. %s"
+                            .formatted(Permission.text(missing), ResyncPermissions.EXAMPLE));
         }
     }
 

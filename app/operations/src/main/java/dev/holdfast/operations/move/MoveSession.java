@@ -15,6 +15,7 @@ import dev.holdfast.operations.drain.DrainProgress;
 import dev.holdfast.operations.drain.EvictionGate;
 import dev.holdfast.operations.drain.KubeletLeases;
 import dev.holdfast.operations.drain.PatientApi;
+import dev.holdfast.operations.drain.ResyncPermissions;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
@@ -46,6 +48,7 @@ public final class MoveSession implements MoveEnvironment {
     private final PrintWriter out;
     private final MovePrerequisites prerequisites;
     private final boolean everywhere;
+    private final PatientApi api;
     private final EvictionGate gate;
 
     /** Waits for the plan, since a move that deletes data fails instead of warning. */
@@ -53,6 +56,12 @@ public final class MoveSession implements MoveEnvironment {
 
     /** Gets the warnings of the first read only, since later reads would repeat them. */
     private PrintWriter warnings;
+
+    /** Whether the last read found that the move may destroy the member's disk. */
+    private boolean losesDisk;
+
+    /** Whether the move has come as far as the check of the permissions that its plan needs. */
+    private boolean reviewed;
 
     /** Creates a session for one pod. The client is not closed by this class. */
     public MoveSession(
@@ -73,7 +82,7 @@ public final class MoveSession implements MoveEnvironment {
         this.warnings = err;
         this.prerequisites = new MovePrerequisites(client, name.namespace());
         this.everywhere = prerequisites.mayListAllPods();
-        PatientApi api =
+        this.api =
                 new PatientApi(client, LEASE_PATIENCE, new DrainProgress(err, false, Instant::now));
         this.gate = new EvictionGate(new Unwatched(new KubeletLeases(api, unreadLeases::add)));
     }
@@ -107,7 +116,8 @@ public final class MoveSession implements MoveEnvironment {
         warnings = new PrintWriter(PrintWriter.nullWriter());
         Questions read = everywhere ? reader.read(err) : reader.read(name.namespace(), err);
         Predicate<PodState> member = pod -> pod.key().equals(name.toString());
-        return mayDeleteVolumes && mayLoseItsDisk(read)
+        losesDisk = mayDeleteVolumes && mayLoseItsDisk(read);
+        return losesDisk
                 ? reader.asked(read, member, member, err)
                 : reader.asked(read, member, err);
     }
@@ -136,9 +146,10 @@ public final class MoveSession implements MoveEnvironment {
     @Override
     public void review(Questions cluster, Go go) throws CommandFailed {
         ClusterView view = cluster.databases().view();
-        prerequisites.requirePermissions(go);
-        Optional<String> absent =
-                prerequisites.withoutHoldfast(view.policiesOf(go.pod()).getFirst().policy().name());
+        String policy = view.policiesOf(go.pod()).getFirst().policy().name();
+        reviewed = true;
+        prerequisites.requirePermissions(go, policy);
+        Optional<String> absent = prerequisites.withoutHoldfast(policy);
         if (absent.isPresent() && (go.way() == Way.PARK || go.way() == Way.PARK_AND_EMPTY)) {
             throw new CommandFailed(
                     ExitCode.UNAVAILABLE,
@@ -169,6 +180,30 @@ public final class MoveSession implements MoveEnvironment {
         unreadLeases.forEach(warning -> plan.add("", warning));
         out.print(plan.text());
         out.flush();
+    }
+
+    /**
+     * Adds the user's missing permissions to a failure that came before the move had a plan. One
+     * missing permission may have caused it, such as that for the query, and the next would
+     * otherwise show only in the next run.
+     */
+    public CommandFailed withMissingPermissions(CommandFailed failure) {
+        boolean mayLackOne =
+                losesDisk
+                        || failure.exitCode() == ExitCode.UNAVAILABLE
+                        || failure.exitCode() == ExitCode.CANNOT_TELL;
+        if (reviewed || !mayDeleteVolumes || !mayLackOne) {
+            return failure;
+        }
+        try {
+            return ResyncPermissions.lacking(
+                            api, new TreeSet<>(List.of(name.namespace())), List.of())
+                    .map(text -> failure.followedBy(List.of(text, ResyncPermissions.EXAMPLE)))
+                    .orElse(failure);
+        } catch (CommandFailed _) {
+            // The first failure says more.
+            return failure;
+        }
     }
 
     /** Returns the specs from which the pod's new claims will be created, by claim name. */
