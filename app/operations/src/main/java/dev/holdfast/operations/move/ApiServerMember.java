@@ -100,7 +100,8 @@ public final class ApiServerMember implements MemberApi {
                         .map(PodCondition::getMessage)
                         .filter(Objects::nonNull)
                         .findFirst()
-                        .orElse(""));
+                        .orElse(""),
+                ContainerCrash.in(pod.getStatus()));
     }
 
     @Override

@@ -15,6 +15,7 @@ public interface MemberApi extends EvictionGate.Evictor, EvictionGate.ClaimDelet
      *
      * @param gated whether it has the scheduling gate of a parked member
      * @param waitsFor why it has no node or does not start, in Kubernetes' words; may be empty
+     * @param crash present if one of its containers has crashed, and is not ready
      */
     record Pod(
             String uid,
@@ -22,7 +23,8 @@ public interface MemberApi extends EvictionGate.Evictor, EvictionGate.ClaimDelet
             boolean ready,
             boolean gated,
             boolean terminating,
-            String waitsFor) {}
+            String waitsFor,
+            Optional<ContainerCrash> crash) {}
 
     /** A claim as it is now. */
     record Claim(String uid, boolean terminating) {}

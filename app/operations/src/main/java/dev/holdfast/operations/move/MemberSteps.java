@@ -9,8 +9,10 @@ import dev.holdfast.operations.move.MemberApi.Pod;
 import dev.holdfast.reason.HoldfastCommand;
 import dev.holdfast.reason.Kubectl;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -150,13 +152,15 @@ public record MemberSteps(MemberApi member, MoveDeadline waiting, Consumer<Strin
     }
 
     /**
-     * Waits until the member is Ready, and returns its node.
+     * Waits until the member is Ready, and returns its node. A crash is reported once for each
+     * container, and does not end the wait: the user may repair the member meanwhile.
      *
      * @param old the uid of a pod that does not count; may be empty
      */
     String awaitReady(String old) throws CommandFailed {
         say.accept("Waiting until " + name() + " is Ready.");
         AtomicReference<String> node = new AtomicReference<>("");
+        Set<String> crashed = new HashSet<>();
         boolean ready =
                 waiting.until(() -> {
                     Optional<Pod> pod =
@@ -171,6 +175,9 @@ public record MemberSteps(MemberApi member, MoveDeadline waiting, Consumer<Strin
                                                         member.name().namespace(), name())));
                     }
                     pod.flatMap(Pod::node).ifPresent(node::set);
+                    pod.flatMap(Pod::crash)
+                            .filter(crash -> crashed.add(crash.container()))
+                            .ifPresent(crash -> say.accept(crash.text(member.name())));
                     return pod.filter(Pod::ready).isPresent();
                 });
         if (!ready) {
@@ -180,10 +187,14 @@ public record MemberSteps(MemberApi member, MoveDeadline waiting, Consumer<Strin
     }
 
     private CommandFailed late(String what) throws CommandFailed {
-        String why = member.pod().map(Pod::waitsFor).orElse("it has no pod");
+        Optional<Pod> pod = member.pod();
+        String why = pod.map(Pod::waitsFor).orElse("it has no pod");
         return new CommandFailed(
-                ExitCode.UNAVAILABLE,
-                "--timeout is over, and %s %s%s"
-                        .formatted(member.name(), what, why.isEmpty() ? "" : ": " + why));
+                        ExitCode.UNAVAILABLE,
+                        "--timeout is over, and %s %s%s"
+                                .formatted(member.name(), what, why.isEmpty() ? "" : ": " + why))
+                .followedBy(
+                        pod.flatMap(Pod::crash).map(crash -> crash.text(member.name())).stream()
+                                .toList());
     }
 }

@@ -27,6 +27,7 @@ import dev.holdfast.view.VolumeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +42,7 @@ final class MemberMoveTest implements MoveEnvironment, EvictionGate.Signs {
     private static final List<String> OLD = List.of("old-data-db-0", "old-log-db-0");
 
     private SimulatedMember member = new SimulatedMember(true);
+    private final List<String> said = new ArrayList<>();
     private Runnable whileAsked = () -> {};
     private Runnable afterTick = () -> {};
     private boolean agrees = true;
@@ -105,7 +107,7 @@ final class MemberMoveTest implements MoveEnvironment, EvictionGate.Signs {
                             member.tick();
                             afterTick.run();
                         });
-        return new MemberSteps(member, waiting, _ -> {});
+        return new MemberSteps(member, waiting, said::add);
     }
 
     private String move() throws CommandFailed, Unanswerable {
@@ -115,6 +117,32 @@ final class MemberMoveTest implements MoveEnvironment, EvictionGate.Signs {
     private void assertUntouched() {
         assertThat(member.deleted).isEmpty();
         assertThat(member.notes).isEqualTo(Notes.NONE);
+    }
+
+    @Test
+    void aCrashOfTheEmptiedMemberIsReportedOnceAndAgainAtTheTimeout() {
+        member.crashWhenEmpty =
+                Optional.of(new ContainerCrash("etcd", "CrashLoopBackOff", 2, "Error"));
+        String crash =
+                "Container etcd of db-0 has crashed with exit code 2 (Error), and its state is now CrashLoopBackOff. To see why: kubectl logs db-0 -n db -c etcd --previous";
+
+        assertThatThrownBy(this::move).hasMessageContainingAll("db/db-0 is not Ready yet", crash);
+
+        assertThat(said).endsWith("Waiting until db-0 is Ready.", crash);
+    }
+
+    @Test
+    void theMoveEndsWellIfSomebodyRepairsTheCrashedMember() throws CommandFailed, Unanswerable {
+        member.crashWhenEmpty = Optional.of(new ContainerCrash("etcd", "Terminated", 1, ""));
+        afterTick =
+                () -> {
+                    if (said.getLast().contains("has crashed")) {
+                        member.crashWhenEmpty = Optional.empty();
+                    }
+                };
+
+        assertThat(move()).isEqualTo("c1");
+        assertThat(member.crashWhenEmpty).isEmpty();
     }
 
     @ParameterizedTest

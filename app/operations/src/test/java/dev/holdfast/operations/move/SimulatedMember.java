@@ -45,6 +45,7 @@ final class SimulatedMember implements MemberApi {
     boolean hasLeader = true;
     int writesUntilCrash = Integer.MAX_VALUE;
     Runnable whenStopped = () -> {};
+    Optional<ContainerCrash> crashWhenEmpty = Optional.empty();
     private int made;
 
     SimulatedMember(boolean parallel) {
@@ -155,7 +156,17 @@ final class SimulatedMember implements MemberApi {
     @Override
     public Optional<Pod> pod() {
         PodState pod = state();
-        return Optional.of(new Pod(pod.uid(), pod.node(), pod.ready(), pod.isParked(), false, ""));
+        Optional<ContainerCrash> crash =
+                crashWhenEmpty.filter(_ -> pod.node().equals(Optional.of("c1")));
+        return Optional.of(
+                new Pod(
+                        pod.uid(),
+                        pod.node(),
+                        pod.ready() && crash.isEmpty(),
+                        pod.isParked(),
+                        false,
+                        "",
+                        crash));
     }
 
     @Override
