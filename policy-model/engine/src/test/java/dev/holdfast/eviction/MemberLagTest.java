@@ -60,4 +60,27 @@ class MemberLagTest {
                         "REPORT db-1 is behind by report db",
                         "REPORT db-2 has restarted since report db");
     }
+
+    @Test
+    void aMemberThatIsBehindHasTheWordsOfTheReport() {
+        cluster.report(
+                "db",
+                """
+                {observedAt: "%s",
+                 members: [{pod: db-0, uid: db-0, current: true, because: cannot take over},
+                  {pod: db-1, uid: db-1, current: false, because: has not replayed 10 kB of WAL}, {pod: db-2, uid: db-2, current: true}],
+                 groups: [{name: g, members: [db-0, db-1, db-2], behind: [db-2], read: 1, write: 1},
+                  {name: h, members: [db-0, db-2], behind: [db-2], read: 1, write: 1}]}
+                """
+                        .formatted(NOW));
+
+        assertThat(MemberLag.of(cluster.view().at(NOW), cluster.members("p"), 0, NOW))
+                .map(lag -> lag.member() + " " + lag.reported().orElseThrow())
+                .containsExactlyInAnyOrder(
+                        "db-1 has not replayed 10 kB of WAL, according to report db",
+                        "db-2 is behind in g and 1 more, according to report db");
+        assertThat(lags())
+                .as("the text for a status does not change with each report")
+                .contains("REPORT db-1 is behind by report db");
+    }
 }

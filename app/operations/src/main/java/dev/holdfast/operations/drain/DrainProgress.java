@@ -82,19 +82,27 @@ public final class DrainProgress {
 
     /** Says what is waited for, unless that was just said. */
     void waiting(List<String> nodes, String message) {
-        waiting(nodes, message, Optional.empty());
+        waiting(message, nodes, message, Optional.empty());
     }
 
     /** Says what is waited for and until when, unless that was just said. */
     public void waiting(List<String> nodes, String message, Instant deadline) {
-        waiting(nodes, message, Optional.of(deadline));
+        waiting(message, nodes, message, Optional.of(deadline));
+    }
+
+    /**
+     * Says what is waited for and until when, unless the same subject was just mentioned. Use it
+     * for a message with numbers that keep changing.
+     */
+    void waitingFor(String subject, String message, Instant deadline) {
+        waiting(subject, List.of(), message, Optional.of(deadline));
     }
 
     private synchronized void waiting(
-            List<String> nodes, String message, Optional<Instant> deadline) {
+            String subject, List<String> nodes, String message, Optional<Instant> deadline) {
         Instant now = clock.get();
-        if (told.getOrDefault(message, Instant.MIN).plus(REMINDER).isBefore(now)) {
-            told.put(message, now);
+        if (told.getOrDefault(subject, Instant.MIN).plus(REMINDER).isBefore(now)) {
+            told.put(subject, now);
             say(Event.waiting, nodes, message, deadline, Map.of());
         }
     }

@@ -81,7 +81,16 @@ final class WaveRecovery {
         }
 
         String text() {
-            return namespace + "/" + lag.member() + " " + stuck.map(Stuck::text).orElse(lag.text());
+            return with(lag.reported().orElse(lag.text()));
+        }
+
+        /** Returns the text without a report's words, whose numbers change every few seconds. */
+        String steadyText() {
+            return with(lag.text());
+        }
+
+        private String with(String clause) {
+            return namespace + "/" + lag.member() + " " + stuck.map(Stuck::text).orElse(clause);
         }
     }
 
@@ -117,7 +126,8 @@ final class WaveRecovery {
                 if (lacking.isEmpty()) {
                     return withoutHolds(state, holding);
                 }
-                tell("copies of volumes", lacking, SHOWN, start, context.options().timeout());
+                String text = some(lacking, SHOWN);
+                tell("copies of volumes", text, text, start, context.options().timeout());
             } else {
                 tell(awaited, start);
             }
@@ -195,16 +205,24 @@ final class WaveRecovery {
                         .map(Stuck::limit)
                         .max(Duration::compareTo)
                         .orElse(context.options().timeout());
-        List<String> texts =
-                (stuck.isEmpty() ? awaited : stuck).stream().map(Awaited::text).distinct().toList();
+        List<Awaited> named = stuck.isEmpty() ? awaited : stuck;
         // Each member that is stuck needs a command of its own.
-        tell("members", texts, stuck.isEmpty() ? SHOWN : texts.size(), start, limit);
+        int shown = stuck.isEmpty() ? SHOWN : stuck.size();
+        tell(
+                "members",
+                some(named.stream().map(Awaited::text).distinct().toList(), shown),
+                some(named.stream().map(Awaited::steadyText).distinct().toList(), shown),
+                start,
+                limit);
     }
 
-    /** Prints what is waited for, or throws once the limit is over. */
-    private void tell(String what, List<String> texts, int shown, Instant start, Duration limit)
+    /**
+     * Prints what is waited for, or throws once the limit is over.
+     *
+     * @param subject stays the same as long as the text is no news
+     */
+    private void tell(String what, String text, String subject, Instant start, Duration limit)
             throws CommandFailed {
-        String text = some(texts, shown);
         if (context.isOver(start, limit)) {
             throw CommandFailed.ofLines(
                     ExitCode.NO,
@@ -217,7 +235,7 @@ final class WaveRecovery {
         }
         if (context.isOver(start, QUIET)) {
             context.progress()
-                    .waiting(List.of(), "Waiting for " + what + ": " + text, start.plus(limit));
+                    .waitingFor(subject, "Waiting for " + what + ": " + text, start.plus(limit));
         }
     }
 
@@ -250,7 +268,8 @@ final class WaveRecovery {
                                 new MemberLag(
                                         lag.member(),
                                         lag.kind(),
-                                        lag.text() + VolumeBaseline.because(obstacle)),
+                                        lag.text() + VolumeBaseline.because(obstacle),
+                                        lag.reported()),
                                 stuck));
             }
         }

@@ -40,6 +40,40 @@ final class WaitsTest extends Drains {
     }
 
     @Test
+    void aMemberThatIsBehindIsNamedInTheReportsWordsOnceAMinute() {
+        cluster.onSecond =
+                () -> {
+                    if (!cluster.reboots.isEmpty()) {
+                        reportFirstMemberBehindBy(cluster.elapsed().toSeconds() + " kB");
+                    }
+                };
+
+        assertThat(stopped(List.of("a1")))
+                .containsPattern(
+                        "not back after 10m: ns/db-0 has not replayed \\d+ kB of WAL, according to report db");
+
+        assertThat(out.toString().lines())
+                .filteredOn(line -> line.contains("Waiting for members: ns/db-0 has not replayed"))
+                .hasSizeBetween(9, 11);
+    }
+
+    private void reportFirstMemberBehindBy(String lag) {
+        cluster.state.report(
+                "db",
+                """
+                {observedAt: '%s', groups: [{name: g, members: [db-0, db-1, db-2], read: 2, write: 2}],
+                 members: [{pod: db-0, uid: '%s', current: false, because: has not replayed %s of WAL},
+                  {pod: db-1, uid: '%s', current: true}, {pod: db-2, uid: '%s', current: true}]}
+                """
+                        .formatted(
+                                cluster.now(),
+                                cluster.state.pod("db-0").uid(),
+                                lag,
+                                cluster.state.pod("db-1").uid(),
+                                cluster.state.pod("db-2").uid()));
+    }
+
+    @Test
     void aForbiddenEvictionLetsTheCommandsOfOtherNodesEnd() {
         cluster.guard = _ -> Optional.of("not yet");
         cluster.after(3, () -> cluster.forbidden.add("db-0"));

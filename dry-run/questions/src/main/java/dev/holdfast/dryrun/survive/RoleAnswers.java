@@ -4,6 +4,7 @@ import dev.holdfast.dryrun.advice.Advice;
 import dev.holdfast.dryrun.advice.FeasibleAdvice;
 import dev.holdfast.dryrun.advice.SearchBudget;
 import dev.holdfast.eviction.DisruptionBudgets;
+import dev.holdfast.eviction.members.MemberLag;
 import dev.holdfast.placement.PlacementHold;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Replication;
@@ -20,6 +21,7 @@ import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
 import dev.holdfast.view.Unread;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -58,6 +60,7 @@ record RoleAnswers(
                         : FeasibleAdvice.ofTiedPod(databases, policy, index, alone, budget)
                                 .orElseGet(() -> searched(policy, index));
         Optional<Known> known = Optional.ofNullable(databases.known().get(key));
+        List<String> behind = behind(members);
         return new Survive.OfRole(
                 key + (policy.roles().size() == 1 ? "" : " " + report.name()),
                 report,
@@ -67,6 +70,7 @@ record RoleAnswers(
                         .map(PodState::name)
                         .sorted()
                         .toList(),
+                behind,
                 goals.stream()
                         .map(goal -> GoalAnswer.of(databases, policy, report, chosen, goal))
                         .toList(),
@@ -77,12 +81,13 @@ record RoleAnswers(
                 known.map(it -> new Survive.Assumed(it.database(), it.basis(report.name()))),
                 databases.evidence(key, report.name()),
                 databases.needs(key),
-                Stream.concat(
+                Stream.of(
+                                behind.stream().map(clause -> clause + "."),
                                 PlacementHold.of(view, policy, members, now).stream()
                                         .map(hold -> hold.text() + "."),
-                                Stream.concat(
-                                        databases.notes(key).stream(),
-                                        OperatorDelay.ofAnyLoss(view, key).stream()))
+                                databases.notes(key).stream(),
+                                OperatorDelay.ofAnyLoss(view, key).stream())
+                        .flatMap(notes -> notes)
                         .toList(),
                 known.filter(it -> it.isUnknownWorkload() && !members.all().isEmpty())
                         .map(_ ->
@@ -92,6 +97,17 @@ record RoleAnswers(
                                         members.all().values(),
                                         report.members() + report.missing().size())),
                 databases.reports(key, report.name()));
+    }
+
+    /** Names the members that are behind, because the goals may hold without them. */
+    private List<String> behind(RoleMembers members) {
+        return members.all().values().stream()
+                .sorted(Comparator.comparing(PodState::name))
+                .flatMap(pod ->
+                        databases.view().reportsOf(pod).stream()
+                                .flatMap(report -> MemberLag.behind(report, pod).stream())
+                                .map(words -> pod.name() + " " + words))
+                .toList();
     }
 
     private Advice.OfRole searched(PolicyMembers policy, int index) {

@@ -92,10 +92,11 @@ public record Survive(
      * @param title the policy, and the role where the policy has several
      * @param down names of its members that do not run, or do not exist
      * @param parked the names of those that a user has parked
+     * @param behind a clause for each member that a report calls behind, beginning with its name
      * @param answers a row for each of its goals, in their order
      * @param preset the preset that judges it; empty if a user's policy does
      * @param needs the databases that it depends on. The results in {@code report} include them
-     * @param notes what to know about its database, in sentences
+     * @param notes what to know about its database, in sentences. They include {@code behind}
      * @param workload present if nothing says what its pods need
      * @param reports the DataReports about its members, and about the databases that it depends on
      */
@@ -104,6 +105,7 @@ public record Survive(
             RoleReport report,
             List<String> down,
             List<String> parked,
+            List<String> behind,
             List<GoalAnswer> answers,
             Advice.OfRole advice,
             Optional<Assumed> preset,

@@ -34,6 +34,7 @@ public final class SurviveBrief {
         SurviveText.opening(answer, ROWS, lines);
         Set<String> shown = new HashSet<>();
         Set<String> reasons = new HashSet<>();
+        Set<String> withNotes = new HashSet<>();
         for (Survive.OfRole role : worstRoles(answer)) {
             GoalAnswer worst = worstAnswer(role).orElseThrow();
             // Many databases may be unknown for one cause.
@@ -45,6 +46,7 @@ public final class SurviveBrief {
                         "  ",
                         (worst.result() == Result.FAIL ? "NO: " : "Unknown: ") + worst.because());
                 if (basis) {
+                    withNotes.add(role.title());
                     Stream.concat(role.basis().stream(), role.notes().stream())
                             .forEach(text -> lines.add("  ", text));
                 }
@@ -52,6 +54,9 @@ public final class SurviveBrief {
                 SurviveText.bestFix(role, lines);
             }
         }
+        behind(
+                answer.worstFirst().stream().filter(role -> !withNotes.contains(role.title())),
+                lines);
         // A yes in the table may rest on it.
         answer.storage().stream()
                 .filter(note -> note.kind() == StorageNote.Kind.ManualFailover)
@@ -70,6 +75,25 @@ public final class SurviveBrief {
                 .add(
                         "",
                         "More: --verbose (all databases, all assumptions)  --advice (other fixes)");
+    }
+
+    /** Adds the first members that are behind. Their database may have a yes in the table. */
+    private static void behind(Stream<Survive.OfRole> roles, Lines lines) {
+        List<String> all =
+                roles.flatMap(role ->
+                                role.behind().stream().map(it -> role.policy() + ": " + it + "."))
+                        .distinct()
+                        .toList();
+        if (!all.isEmpty()) {
+            lines.gap();
+        }
+        all.stream().limit(WORST).forEach(sentence -> lines.add("", sentence));
+        if (all.size() > WORST) {
+            lines.add(
+                    "",
+                    "--verbose names %d more that a report calls behind."
+                            .formatted(all.size() - WORST));
+        }
     }
 
     /** Returns the roles that decide their database's no or unknown, in the order of the table. */

@@ -13,6 +13,7 @@ import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.advice.SearchBudget;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.DisruptionBudgets;
+import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.testkit.SmallCluster;
@@ -94,6 +95,38 @@ final class SurviveTest {
                         "holdfast unpark db/db-0",
                         "holdfast unpark db/db-1")
                 .doesNotContain("start db-");
+    }
+
+    private static Survive withStalledStandby(String uid) {
+        return survive(
+                withRole("replication: {factor: 3}, quorum: {read: One, write: One}, " + GOALS)
+                        .nodes("a1", "b1", "c1")
+                        .db("db-0@a1", "db-1@b1", "db-2@c1")
+                        .change("db-2", pod -> pod.uid = uid)
+                        .report(
+                                "pg",
+                                """
+                                {observedAt: '%s', groups: [{name: g, members: [db-0, db-1, db-2], read: 1, write: 1}],
+                                 members: [{pod: db-0, uid: db-0, current: true}, {pod: db-1, uid: db-1, current: true},
+                                  {pod: db-2, uid: db-2, current: false, because: has not replayed 10 kB of WAL}]}
+                                """
+                                        .formatted(NOW)));
+    }
+
+    @Test
+    void aMemberThatIsBehindIsNamedAlthoughAllGoalsHold() {
+        Survive answer = withStalledStandby("db-2");
+        String sentence = "db-2 has not replayed 10 kB of WAL, according to report pg.";
+
+        assertThat(answer.result()).isEqualTo(Result.HOLD);
+        assertThat(SurviveText.of(answer, Set.of()).text()).containsOnlyOnce("Note: " + sentence);
+        assertThat(SurviveBrief.of(answer).text()).containsOnlyOnce("db/db: " + sentence);
+        assertThat(SurviveJson.of(answer).roles().getFirst().notes()).containsExactly(sentence);
+    }
+
+    @Test
+    void aNewPodDoesNotGetTheWordsAboutItsPredecessor() {
+        assertThat(withStalledStandby("new").roles().getFirst().notes()).isEmpty();
     }
 
     @Test

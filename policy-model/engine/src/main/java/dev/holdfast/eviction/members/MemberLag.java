@@ -2,6 +2,7 @@ package dev.holdfast.eviction.members;
 
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.RoleContext;
+import dev.holdfast.report.Group;
 import dev.holdfast.report.Member;
 import dev.holdfast.status.Survival;
 import dev.holdfast.view.ClusterView;
@@ -22,8 +23,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param member the pod's name
  * @param text a clause for messages, which stays the same while time passes
+ * @param reported a clause to print instead, with the words of the report that calls the member
+ *     behind. It may change with each report, so it does not belong in a status
  */
-public record MemberLag(String member, Kind kind, String text) {
+public record MemberLag(String member, Kind kind, String text, Optional<String> reported) {
+    /** Creates a lag for which no report has words. */
+    public MemberLag(String member, Kind kind, String text) {
+        this(member, kind, text, Optional.empty());
+    }
+
     /** What the member lacks. */
     public enum Kind {
         /** It does not serve, or has no pod. */
@@ -59,11 +67,7 @@ public record MemberLag(String member, Kind kind, String text) {
         }
         for (PodState pod : up) {
             view.reportsOf(pod).stream()
-                    .flatMap(report ->
-                            reported(report, pod, now)
-                                    .map(text ->
-                                            new MemberLag(pod.name(), kindOf(report, now), text))
-                                    .stream())
+                    .flatMap(report -> unconfirmed(report, pod, now).stream())
                     .min(Comparator.comparing(MemberLag::kind))
                     .ifPresent(lags::add);
             DataVolume.allOf(view, pod).stream()
@@ -95,21 +99,50 @@ public record MemberLag(String member, Kind kind, String text) {
     }
 
     /** Returns why a report does not confirm that a pod has caught up. */
-    private static Optional<String> reported(ReportState report, PodState pod, Instant now) {
+    private static Optional<MemberLag> unconfirmed(ReportState report, PodState pod, Instant now) {
+        Kind kind = kindOf(report, now);
+        String name = report.report().name();
         if (!report.isFresh(now)) {
-            return report.fault(now).map(fault -> "is not confirmed: " + fault);
+            return report.fault(now)
+                    .map(fault -> new MemberLag(pod.name(), kind, "is not confirmed: " + fault));
         }
         if (!report.vouchesFor(pod)) {
-            return Optional.of("has restarted since report " + report.report().name());
+            return Optional.of(
+                    new MemberLag(pod.name(), kind, "has restarted since report " + name));
         }
+        return behind(report, pod)
+                .map(words ->
+                        new MemberLag(
+                                pod.name(),
+                                kind,
+                                "is behind by report " + name,
+                                Optional.of(words)));
+    }
+
+    /**
+     * Returns a report's words for a pod that it calls behind, such as "has not replayed 10 kB of
+     * WAL, according to report db". Empty if the pod is current, or has restarted since the report.
+     */
+    public static Optional<String> behind(ReportState report, PodState pod) {
         @Nullable Member member = report.member(pod.name());
-        boolean behind =
-                (member != null && !member.current())
-                        || report.groupsOf(pod.name()).stream()
-                                .anyMatch(group -> group.behind().contains(pod.name()));
-        return behind
-                ? Optional.of("is behind by report " + report.report().name())
-                : Optional.empty();
+        if (member == null || !report.vouchesFor(pod)) {
+            return Optional.empty();
+        }
+        String source = ", according to report " + report.report().name();
+        if (!member.current()) {
+            return Optional.of(member.because().orElse("is behind") + source);
+        }
+        List<String> groups =
+                report.groupsOf(pod.name()).stream()
+                        .filter(group -> group.behind().contains(pod.name()))
+                        .map(Group::name)
+                        .toList();
+        if (groups.isEmpty()) {
+            return Optional.empty();
+        }
+        // A group's name may itself list several partitions, so only the first is named.
+        String more = groups.size() > 1 ? " and %d more".formatted(groups.size() - 1) : "";
+        return Optional.of("is behind in " + groups.getFirst() + more + source);
     }
 
     /** Returns how a volume lacks copies, or empty if it has all that its storage system wants. */
