@@ -41,7 +41,7 @@
 
   <properties>
     <!-- The version of all modules. A test holds the chart to it. -->
-    <revision>0.11.0-SNAPSHOT</revision>
+    <revision>0.12.0-SNAPSHOT</revision>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Fixed, so that two builds of one commit give equal jars. -->

@@ -8,7 +8,7 @@ metadata:
   namespace: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.11.0"
+    app.kubernetes.io/version: "0.12.0"
 spec:
   podSelector:
     matchLabels:
@@ -30,7 +30,7 @@ metadata:
   namespace: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.11.0"
+    app.kubernetes.io/version: "0.12.0"
 spec:
   hard: {pods: "100"}
   scopeSelector:
@@ -46,7 +46,7 @@ metadata:
   namespace: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.11.0"
+    app.kubernetes.io/version: "0.12.0"
 spec:
   maxUnavailable: 1
   unhealthyPodEvictionPolicy: AlwaysAllow
@@ -63,7 +63,7 @@ metadata:
   namespace: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.11.0"
+    app.kubernetes.io/version: "0.12.0"
 
 ---
 # Source: holdfast/templates/configuration.yaml
@@ -74,7 +74,7 @@ metadata:
   namespace: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.11.0"
+    app.kubernetes.io/version: "0.12.0"
   # Argo CD then removes it only when the next version is healthy.
   annotations: {argocd.argoproj.io/sync-options: PruneLast=true}
 data:
@@ -109,7 +109,7 @@ metadata:
   namespace: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.11.0"
+    app.kubernetes.io/version: "0.12.0"
   # Argo CD then removes it only when the next version is healthy.
   annotations: {argocd.argoproj.io/sync-options: PruneLast=true}
 data:
@@ -166,7 +166,7 @@ metadata:
   name: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.11.0"
+    app.kubernetes.io/version: "0.12.0"
 rules:
 # The view: read at the start, then watched.
 - apiGroups: [""]
@@ -323,7 +323,7 @@ metadata:
   name: holdfast-metrics-reader
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.11.0"
+    app.kubernetes.io/version: "0.12.0"
 rules:
 - nonResourceURLs: [/metrics]
   verbs: [get]
@@ -336,7 +336,7 @@ metadata:
   name: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.11.0"
+    app.kubernetes.io/version: "0.12.0"
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: holdfast}
 subjects: [{kind: ServiceAccount, name: holdfast, namespace: holdfast}]
 
@@ -349,7 +349,7 @@ metadata:
   name: holdfast-scheduler
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.11.0"
+    app.kubernetes.io/version: "0.12.0"
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "system:kube-scheduler"}
 subjects: [{kind: ServiceAccount, name: holdfast, namespace: holdfast}]
 
@@ -361,7 +361,7 @@ metadata:
   name: holdfast-scheduler-volumes
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.11.0"
+    app.kubernetes.io/version: "0.12.0"
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "system:volume-scheduler"}
 subjects: [{kind: ServiceAccount, name: holdfast, namespace: holdfast}]
 
@@ -374,7 +374,7 @@ metadata:
   namespace: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.11.0"
+    app.kubernetes.io/version: "0.12.0"
 rules:
 # Whether a rollout is under way, and the version of kube-scheduler.
 - apiGroups: [apps]
@@ -421,7 +421,7 @@ metadata:
   namespace: kube-node-lease
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.11.0"
+    app.kubernetes.io/version: "0.12.0"
 rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
@@ -436,7 +436,7 @@ metadata:
   namespace: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.11.0"
+    app.kubernetes.io/version: "0.12.0"
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: holdfast}
 subjects: [{kind: ServiceAccount, name: holdfast, namespace: holdfast}]
 
@@ -449,7 +449,7 @@ metadata:
   namespace: kube-node-lease
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.11.0"
+    app.kubernetes.io/version: "0.12.0"
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: holdfast-node-leases}
 subjects: [{kind: ServiceAccount, name: holdfast, namespace: holdfast}]
 
@@ -463,7 +463,7 @@ metadata:
   namespace: kube-system
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.11.0"
+    app.kubernetes.io/version: "0.12.0"
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: extension-apiserver-authentication-reader}
 subjects: [{kind: ServiceAccount, name: holdfast, namespace: holdfast}]
 
@@ -476,7 +476,7 @@ metadata:
   namespace: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.11.0"
+    app.kubernetes.io/version: "0.12.0"
     app.kubernetes.io/component: calls
 spec:
   selector:
@@ -495,7 +495,7 @@ metadata:
   namespace: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.11.0"
+    app.kubernetes.io/version: "0.12.0"
     app.kubernetes.io/component: metrics
 spec:
   selector:
@@ -522,7 +522,7 @@ metadata:
   namespace: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.11.0"
+    app.kubernetes.io/version: "0.12.0"
 spec:
   replicas: 2
   selector:
@@ -534,7 +534,7 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: holdfast
-        app.kubernetes.io/version: "0.11.0"
+        app.kubernetes.io/version: "0.12.0"
         app.kubernetes.io/component: server
       annotations:
         # Both programs read their configuration once.
@@ -580,7 +580,7 @@ spec:
           tolerationSeconds: 5
       containers:
       - name: holdfast
-        image: "holdfast:0.11.0"
+        image: "holdfast:0.12.0"
         imagePullPolicy: IfNotPresent
         args:
         - serve
@@ -687,7 +687,7 @@ metadata:
   annotations: {admissions.enforcer/disabled: "true"}
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.11.0"
+    app.kubernetes.io/version: "0.12.0"
 
 ---
 # Source: holdfast/templates/webhooks.yaml
@@ -698,4 +698,4 @@ metadata:
   annotations: {admissions.enforcer/disabled: "true"}
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.11.0"
+    app.kubernetes.io/version: "0.12.0"

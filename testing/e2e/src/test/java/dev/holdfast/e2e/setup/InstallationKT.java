@@ -311,7 +311,7 @@ class InstallationKT {
 
         assertThat(pod.findValuesAsString("image"))
                 .containsExactly(
-                        "holdfast:0.11.0@" + digest, "registry.k8s.io/kube-scheduler:v1.34.0");
+                        "holdfast:0.12.0@" + digest, "registry.k8s.io/kube-scheduler:v1.34.0");
         assertThat(pod.path("securityContext").propertyNames())
                 .containsExactlyInAnyOrder("runAsNonRoot", "seccompProfile", "fsGroupChangePolicy");
     }
