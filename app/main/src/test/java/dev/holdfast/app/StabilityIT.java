@@ -204,6 +204,34 @@ class StabilityIT {
         assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(ExitCode.NO);
     }
 
+    /**
+     * The dump has the names of the parameters {@code type} and {@code kmsKeyId}, but no values.
+     */
+    @Test
+    void theParameterNamesInADumpOfAReleaseAreRead() throws IOException {
+        assertThat(planOfClass("type: gp3, kmsKeyId: a")).doesNotContain("would refuse");
+        assertThat(planOfClass("type: gp3")).contains("its parameter kmsKeyId cannot be changed");
+        assertThat(planOfClass("type: gp3, kmsKeyId: a, throughput: '250'"))
+                .contains("its parameter throughput cannot be changed");
+    }
+
+    private String planOfClass(String parameters) throws IOException {
+        Path manifest =
+                Files.writeString(
+                        folder.resolve("class.yaml"),
+                        "{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: fast}, provisioner: ebs.csi.aws.com, volumeBindingMode: WaitForFirstConsumer, parameters: {%s}}"
+                                .formatted(parameters));
+        Run run =
+                Run.of(
+                        "plan",
+                        "-f",
+                        manifest.toString(),
+                        "--state=src/test/resources/releases/b14bb8fa3/dump/parameters.yaml");
+
+        assertThat(run.exitCode()).as(run.err()).isLessThanOrEqualTo(ExitCode.CANNOT_TELL);
+        return run.out().replaceAll("\\s+", " ");
+    }
+
     /** With another digest of its spec, it would count as a person's. */
     @Test
     void aGeneratedPolicyStaysGenerated() {

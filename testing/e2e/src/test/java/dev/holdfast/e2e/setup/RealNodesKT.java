@@ -146,7 +146,7 @@ class RealNodesKT {
 
         cluster.images()
                 .add(
-                        Packaged.IMAGE + ":0.10.0",
+                        Packaged.IMAGE + ":0.11.0",
                         old,
                         "/opt/holdfast",
                         "/opt/holdfast/bin/holdfast");

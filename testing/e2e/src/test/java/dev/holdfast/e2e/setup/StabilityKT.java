@@ -54,8 +54,11 @@ class StabilityKT {
     private static final JsonMapper JSON = new JsonMapper();
     private static final String OURS = "dpp,placementledgers";
 
-    /** Only the last release's definition has this field, which tells which one is served. */
-    private static final String OLD_FIELD = "dpp.status.ledger";
+    /**
+     * A field that the test adds to the status in the last release's definition of policies. It
+     * tells which definition is served, even while today's has the same fields.
+     */
+    private static final String OLD_FIELD = "ofLastRelease";
 
     /** The namespace of the release that has {@code by: Annotation} and names of any length. */
     private static final String FIRST = "bcb35d9b";
@@ -277,13 +280,29 @@ class StabilityKT {
             return;
         }
         kubectl("create", "namespace", release.toString());
-        kubectl("apply", "-f", Release.last().file("recorded/crds.yaml").toString());
+        kubectl("apply", "-f", oldDefinitions());
         String manifest = manifest(release);
         String[] apply = {"apply", "--validate=strict", "-f", manifest};
 
         cluster.await(
                 () -> !servesToday() && cluster.kubectl(apply).exitCode() == 0,
                 "the objects are stored under the old definitions");
+    }
+
+    /** Returns a file with the last release's definitions, and {@link #OLD_FIELD}. */
+    private String oldDefinitions() throws IOException {
+        List<JsonNode> definitions = Manifests.objects(Release.last().text("recorded/crds.yaml"));
+        for (JsonNode definition : definitions) {
+            if (name(definition).equals("dataplacementpolicies.holdfast.dev")) {
+                String status = "/spec/versions/0/schema/openAPIV3Schema/properties/status";
+                ((ObjectNode) definition.at(status + "/properties"))
+                        .putObject(OLD_FIELD)
+                        .put("type", "string");
+            }
+        }
+        Map<String, Object> list = Map.of("apiVersion", "v1", "kind", "List", "items", definitions);
+        return Files.writeString(folder.resolve("crds.json"), JSON.writeValueAsString(list))
+                .toString();
     }
 
     /** Returns when the API server serves by today's definitions. */
@@ -293,7 +312,7 @@ class StabilityKT {
     }
 
     private boolean servesToday() {
-        return cluster.kubectl("explain", OLD_FIELD).exitCode() != 0;
+        return cluster.kubectl("explain", "dpp.status." + OLD_FIELD).exitCode() != 0;
     }
 
     /** The stored objects in the release's namespace, without what tied them to another cluster. */
