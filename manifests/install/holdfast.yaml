@@ -266,6 +266,7 @@ rules:
   verbs: [create, update, patch, delete]
 # The sizes, settings and health of databases. Holdfast reads only what the presets of the watched databases ask for.
 - {apiGroups: [apps], resources: [deployments], verbs: [list, watch]}
+- {apiGroups: [batch], resources: [cronjobs], verbs: [list, watch]}
 - {apiGroups: [acid.zalan.do], resources: [postgresqls], verbs: [list, watch]}
 - {apiGroups: [apps.foundationdb.org], resources: [foundationdbclusters], verbs: [list, watch]}
 - {apiGroups: [ceph.rook.io], resources: [cephblockpools, cephclusters, cephfilesystems, cephobjectstores, cephobjectzones], verbs: [list, watch]}

@@ -90,9 +90,9 @@ final class FieldCasesTest {
     }
 
     private static void endsRight(FieldCase one, Run run) {
-        String text = run.out().replaceAll("\\s+", " ");
+        String text = (run.out() + run.err()).replaceAll("\\s+", " ");
         assertThat(Integer.toString(run.exitCode()))
-                .as("%s: %s%s", one, text, run.err())
+                .as("%s: %s", one, text)
                 .isIn(one.texts("exit"));
         one.texts("contains").forEach(part -> assertThat(text).as("%s", one).contains(part));
         one.texts("lacks").forEach(part -> assertThat(text).as("%s", one).doesNotContain(part));

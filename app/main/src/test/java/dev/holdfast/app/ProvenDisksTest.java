@@ -89,15 +89,14 @@ final class ProvenDisksTest {
     }
 
     @Test
-    void aHostPathThatIsOnlyReadGetsAWarning() throws IOException {
+    void aHostPathThatIsOnlyReadIsUnknown() throws IOException {
         read(BACKUPS);
         edit("'mountPath':'/h0'", "'mountPath':'/h0','readOnly':true");
 
         Run run = run("drain-check n1 --replace");
 
-        assertThat(run.exitCode()).isZero();
-        assertThat(run.out())
-                .contains("shop/db-a-0 mounts the hostPath /srv/backups, which is lost with n1");
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(run.out()).contains("/srv/backups", "--accept-data-loss");
     }
 
     @ParameterizedTest

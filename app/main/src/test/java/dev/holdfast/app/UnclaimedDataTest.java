@@ -16,12 +16,10 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Data on a replaced node that no PVC stands for. Each answer must hold on Holdfast's dump, too.
  */
 final class UnclaimedDataTest {
-    private static final String CORDON =
-            "unschedulable: true, taints: [{key: node.kubernetes.io/unschedulable, effect: NoSchedule, timeAdded: '2026-09-01T11:50:00Z'}%s]";
-
     @TempDir private Path folder;
     private final List<String> objects = new ArrayList<>();
     private String specOfN1 = "";
+    private String nodesCreated = "2026-03-01T00:00:00Z";
     private String path = "/srv/files";
 
     private void pod(
@@ -41,10 +39,10 @@ final class UnclaimedDataTest {
         for (String node : List.of("n1", "n2")) {
             all.add(
                     """
-                    {apiVersion: v1, kind: Node, metadata: {name: %1$s, creationTimestamp: '2026-03-01T00:00:00Z', \
+                    {apiVersion: v1, kind: Node, metadata: {name: %1$s, creationTimestamp: '%3$s', \
                     labels: {kubernetes.io/hostname: %1$s}}, spec: {%2$s}, status: {conditions: [{type: Ready, status: 'True'}]}}\
                     """
-                            .formatted(node, node.equals("n1") ? specOfN1 : ""));
+                            .formatted(node, node.equals("n1") ? specOfN1 : "", nodesCreated));
         }
         all.add("{apiVersion: v1, kind: Pod, metadata: {name: dns, namespace: kube-system}}");
         return Files.writeString(
@@ -92,7 +90,8 @@ final class UnclaimedDataTest {
                     Job             | Succeeded | 'annotations: {holdfast.dev/data: none}'   | 0
                     Job             | Succeeded | 'annotations: {holdfast.dev/stored: outside}' | 0
                     ReplicaSet      | Failed    | ''                                         | 2
-                    DaemonSet       | Running   | ''                                         | 0
+                    DaemonSet       | Running   | ''                                         | 2
+                    DaemonSet       | Running   | 'annotations: {holdfast.dev/data: none}'   | 0
                     Node            | Running   | ''                                         | 0
                     InstanceManager | Running   | ''                                         | 0
                     Job             | Succeeded | 'labels: {app: rook-ceph-osd-prepare}'     | 0
@@ -122,45 +121,80 @@ final class UnclaimedDataTest {
         assertAcceptedBy("shop/files");
     }
 
+    /** Adds a Deployment, and its pod on n2. */
+    private void deployment(String created, String podCreated, String spec) {
+        objects.add(
+                """
+                {apiVersion: apps/v1, kind: Deployment, metadata: {name: files, namespace: shop, creationTimestamp: '%sZ'}, \
+                spec: {selector: {matchLabels: {app: files}}, template: {metadata: {labels: {app: files}}, \
+                spec: {containers: [{name: app, image: files}], volumes: [{name: d, hostPath: {path: %s}}], %s}}}}\
+                """
+                        .formatted(created, path, spec));
+        pod(
+                "ReplicaSet",
+                "n2",
+                "Running",
+                podCreated,
+                "labels: {app: files, pod-template-hash: '29800000'}",
+                spec);
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             textBlock =
                     """
-                    ReplicaSet | 11:55:00 | ''                                           | 2
-                    Widget     | 11:55:00 | ''                                           | 2
-                    ReplicaSet | 11:49:58 | ''                                           | 2
-                    ReplicaSet | 11:45:00 | ''                                           | 0
-                    ReplicaSet | 11:55:00 | 'nodeSelector: {kubernetes.io/hostname: n2}' | 0
-                    Job        | 11:55:00 | ''                                           | 0
-                    DaemonSet  | 11:55:00 | ''                                           | 0
+                    2026-08-01T00:00:00 | ''                                           | 2
+                    2026-09-01T11:50:00 | ''                                           | 2
+                    2026-09-01T11:54:58 | ''                                           | 0
+                    2026-08-01T00:00:00 | 'nodeSelector: {kubernetes.io/hostname: n2}' | 0
                     """)
-    void aPodThatIsYoungerThanTheCordonMayHaveLeftItsData(
-            String owner, String created, String spec, int exitCode) throws IOException {
-        specOfN1 = CORDON.formatted("");
-        pod(owner, "n2", "Running", created, "", spec);
+    void aPodThatIsYoungerThanItsWorkloadMayHaveLeftItsData(
+            String created, String spec, int exitCode) throws IOException {
+        deployment(created, "11:55:00", spec);
 
         replace(exitCode);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Widget, 2", "Job, 0", "DaemonSet, 0"})
+    void aPodOfAnUnreadWorkloadHadAPredecessorUnlessItsKindHasNone(String owner, int exitCode)
+            throws IOException {
+        pod(owner, "n2", "Running", "11:55:00", "", "");
+
+        replace(exitCode);
+    }
+
+    @Test
+    void aNodeThatIsYoungerThanThePodHasNothingOfIt() throws IOException {
+        nodesCreated = "2026-09-01T11:58:00Z";
+        deployment("2026-08-01T00:00:00", "11:55:00", "");
+
+        replace(0);
     }
 
     @ParameterizedTest
     @CsvSource({"node-role.kubernetes.io/control-plane, 0", "example.com/retired, 2"})
     void onlyTheTaintOfARoleShowsThatAPodNeverRanThere(String taint, int exitCode)
             throws IOException {
-        specOfN1 = CORDON.formatted(", {key: " + taint + ", effect: NoSchedule}");
-        pod("ReplicaSet", "n2", "Running", "11:55:00", "", "");
+        specOfN1 = "taints: [{key: " + taint + ", effect: NoSchedule}]";
+        deployment("2026-08-01T00:00:00", "11:55:00", "");
 
         replace(exitCode);
     }
 
     @Test
-    void aCordonOfUnknownAgeMayBeAsOldAsItsNode() throws IOException {
-        pod("ReplicaSet", "n2", "Running", "00:00:00", "", "");
-        replace(0);
+    void trustClearsWhatWasLeftButNoDirectoryInUse() throws IOException {
+        deployment("2026-08-01T00:00:00", "11:55:00", "");
+        String state = "--state=" + write();
 
-        specOfN1 = "unschedulable: true";
-        assertThat(replace(2)).contains("may still be on n1", "--accept-data-loss shop/files-x");
-        assertAcceptedBy("shop/files-x");
+        assertThat(replace(2))
+                .contains("may still be on n1", "--trust shop/files")
+                .doesNotContain("--accept-data-loss");
+        assertThat(Run.of("drain-check", "n1", "--replace", "--trust=shop/files", state).exitCode())
+                .isZero();
+        assertThat(Run.of("drain-check", "n2", "--replace", "--trust=shop/files", state).exitCode())
+                .isEqualTo(1);
     }
 
     @ParameterizedTest

@@ -304,7 +304,7 @@ final class LocalityCommandsTest {
                 "a1, volumes | a1, schedulerName: volcano, volumes | its scheduler does not ask",
                 "holdfast.dev/locality: Preferred | a: b | label its namespace",
                 "locality: Preferred | locality: 'Off' | switched off",
-                "volumes: [ | volumes: [{name: tmp, emptyDir: {}}, | add --delete-emptydir-data",
+                "volumes: [{name: data, | volumes: [{name: data, emptyDir: {}}, {name: logs, | add --delete-emptydir-data",
                 "a1, volumes | a1, nodeSelector: {acme.example/site: a}, volumes | add a copy of PVC data-a1 on a1. No restart helps: on b2"
             })
     void moveSkipsAndNamesAPodThatIsNotToBeRestarted(String text, String instead, String why)

@@ -15,8 +15,8 @@ record Typist(Recorded cluster, Instant now) {
     private static final Pattern WORD = Pattern.compile("'([^']*)'|\\S+");
 
     /**
-     * The cluster afterwards; empty for a command that only shows something, opens an editor or is
-     * not kubectl's.
+     * The cluster afterwards; empty for a command that only shows something, opens an editor,
+     * deletes the pod in question or is not kubectl's.
      */
     Optional<Recorded> type(String command) {
         String line =
@@ -31,7 +31,7 @@ record Typist(Recorded cluster, Instant now) {
         String patch = option(words, "-p");
         words.removeIf(word -> word.startsWith("--"));
         String verb = words.get(1);
-        if (!words.getFirst().equals("kubectl") || Set.of("get", "edit").contains(verb)) {
+        if (!words.getFirst().equals("kubectl") || Set.of("get", "edit", "delete").contains(verb)) {
             return Optional.empty();
         }
         if (verb.endsWith("cordon")) {

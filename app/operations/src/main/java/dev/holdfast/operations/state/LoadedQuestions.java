@@ -24,7 +24,7 @@ public record LoadedQuestions(
         Optional<String> unusable) {
     /** Tells a user how to make a dump that suffices for every question. */
     public static final String HOW_TO_GET_ONE =
-            "run: holdfast dump, or: kubectl get nodes,pods,pv,pvc,storageclasses,csinodes,statefulsets,deployments,pdb -A -o yaml";
+            "run: holdfast dump, or: kubectl get nodes,pods,pv,pvc,storageclasses,csinodes,statefulsets,deployments,cronjobs,pdb -A -o yaml";
 
     /** Begins the error for a state without nodes, in which no failure can be judged. */
     public static final String NO_NODES = "the state has no nodes, so nothing can be checked; ";

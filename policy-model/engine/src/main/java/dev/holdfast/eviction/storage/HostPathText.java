@@ -21,7 +21,7 @@ record HostPathText(ClusterView view, NodeHostPaths.Writer writer, String node) 
     void addTo(EvictionFindings findings, List<String> unproven) {
         String paths = Wording.names(unproven.isEmpty() ? writer.paths() : unproven);
         String data = "the data of %s in the hostPath %s".formatted(writer.key(), paths);
-        boolean left = writer.use() == NodeHostPaths.Use.MAY_HAVE_LEFT;
+        boolean left = writer.use().isPast();
         if (!unproven.isEmpty()) {
             findings.unknown(
                     left
@@ -39,7 +39,7 @@ record HostPathText(ClusterView view, NodeHostPaths.Writer writer, String node) 
         }
     }
 
-    /** To accept the loss of a directory that was left would also give up those in use. */
+    /** Consent for a workload that has pods would also give up the directories that they use. */
     private List<Remedy> waysOut(boolean left, String paths) {
         List<Remedy> remedies = new ArrayList<>();
         if (left) {
@@ -58,7 +58,7 @@ record HostPathText(ClusterView view, NodeHostPaths.Writer writer, String node) 
                                     + WellKnown.DATA
                                     + "=none"));
         }
-        if (!left) {
+        if (writer.use() != NodeHostPaths.Use.MAY_HAVE_MOVED) {
             remedies.add(new RiskRemedy.AcceptLossWithNode(List.of(writer.key())));
         }
         return remedies;

@@ -32,8 +32,14 @@ public final class NodeHostPaths {
     enum Use {
         WRITES,
         ONLY_READS,
-        /** No pod shows the directory, but an earlier pod may have written to it. */
-        MAY_HAVE_LEFT
+        /** An earlier pod may have written to it, and its successor is elsewhere. */
+        MAY_HAVE_MOVED,
+        /** An earlier pod may have written to it, and has no successor. */
+        MAY_HAVE_LEFT;
+
+        boolean isPast() {
+            return this == MAY_HAVE_MOVED || this == MAY_HAVE_LEFT;
+        }
     }
 
     /**
@@ -112,7 +118,7 @@ public final class NodeHostPaths {
     public static List<String> mayHaveLeftData(ClusterView view, String node) {
         return new NodeHostPaths(view)
                 .on(node).stream()
-                        .filter(writer -> writer.use == Use.MAY_HAVE_LEFT && !writer.isGivenUp())
+                        .filter(writer -> writer.use.isPast() && !writer.isGivenUp())
                         .map(Writer::key)
                         .distinct()
                         .toList();
@@ -138,7 +144,7 @@ public final class NodeHostPaths {
         return writer.use == Use.WRITES
                 && writer.paths.containsAll(other.paths)
                 && (other.use == Use.ONLY_READS
-                        || (other.use == Use.MAY_HAVE_LEFT && writer.key().equals(other.key())));
+                        || (other.use.isPast() && writer.key().equals(other.key())));
     }
 
     private void addPod(PodState pod) {
@@ -171,6 +177,7 @@ public final class NodeHostPaths {
                     nameOfWorkload(pod),
                     pod.workload(),
                     pod,
+                    Use.MAY_HAVE_MOVED,
                     written,
                     node -> FormerNodes.mayInclude(view, pod, node));
         }
@@ -230,6 +237,7 @@ public final class NodeHostPaths {
                 name,
                 workload,
                 template,
+                Use.MAY_HAVE_LEFT,
                 template.needs().hostPaths(),
                 node ->
                         template.constraints().affinity().matches(node)
@@ -243,6 +251,7 @@ public final class NodeHostPaths {
             String name,
             String workload,
             PodState pod,
+            Use use,
             List<String> paths,
             Predicate<NodeState> nodes) {
         // A device may be a USB stick, and no pod shows what it is used for.
@@ -263,7 +272,7 @@ public final class NodeHostPaths {
                                     workload,
                                     directories,
                                     Optional.empty(),
-                                    Use.MAY_HAVE_LEFT,
+                                    use,
                                     isAccepted(pod, name) || isAccepted(pod, pod.name()),
                                     trusted),
                             nodes));
