@@ -108,7 +108,9 @@ public final class DrainCommand implements Callable<Integer> {
     @Option(names = "--force", description = "also evict pods that have no controller")
     private boolean force;
 
-    @Option(names = "--delete-emptydir-data", description = "also evict pods that have an emptyDir")
+    @Option(
+            names = "--delete-emptydir-data",
+            description = "also evict pods that may have data in an emptyDir")
     private boolean deleteEmptyDir;
 
     @Option(

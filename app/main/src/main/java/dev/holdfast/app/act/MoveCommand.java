@@ -59,7 +59,7 @@ public final class MoveCommand extends JudgedCommand {
 
     @Option(
             names = "--delete-emptydir-data",
-            description = "with --to-copies: also restart pods that have an emptyDir")
+            description = "with --to-copies: also restart pods that may have data in an emptyDir")
     private boolean emptyDirs;
 
     @Option(
