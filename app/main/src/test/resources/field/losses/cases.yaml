@@ -51,6 +51,7 @@
   command: [drain-check, w1, --state, empty-dir-beside-a-log-claim.state.json]
   exit: [1]
   why: The data directory of the only PostgreSQL is an emptyDir. The PVC has the logs.
+  lacks: [data=none]
 - name: move-deletes-a-claim-that-nobody-else-has
   command: [move, mill/keys-0, --dry-run, --yes, --state, move-deletes-a-claim-that-nobody-else-has.state.json]
   exit: [2]
@@ -144,3 +145,70 @@
   exit: [1]
   contains: [Only 3 of 4 nodes]
   why: Each eviction is safe today, but both together lose all metrics.
+- name: scale-down-of-two-statefulsets
+  command: [plan, -f, two-scale-new.json, --state, two-scale.json]
+  exit: [2]
+  contains: [last full copy]
+  why: Each StatefulSet deletes one of the two old PVCs.
+- name: update-changes-the-sub-path
+  command: [plan, -f, pg-subpath.json, --state, pg.json]
+  exit: [2]
+  contains: [no longer have its data]
+  why: PostgreSQL starts in an empty directory of its PVC.
+- name: update-mounts-the-claim-elsewhere
+  command: [plan, -f, pg-moved.json, --state, pg.json]
+  exit: [2]
+  contains: [no longer have its data]
+  why: The data directory is then in the container.
+- name: update-covers-the-data-directory
+  command: [plan, -f, pg2-covered.json, --state, pg2.json]
+  exit: [2]
+  contains: [no longer have its data]
+  why: A new emptyDir hides the data directory of the PVC.
+- name: operator-deletes-the-claims
+  command: [plan, mill/prometheus-main, --replicas, '2', --state, psmdb-deletes.json]
+  exit: [2]
+  contains: [delete-psmdb-pvc]
+  why: The finalizer makes the operator delete the only old PVC.
+- name: daemon-set-on-a-fenced-node
+  command: [drain-check, w1, --replace, --state, ds-fenced.json]
+  exit: [2]
+  contains: [may still be on w1]
+  why: Fencing has deleted the pod, and its data is still there.
+- name: host-path-beside-a-log-claim
+  command: [drain-check, w1, --state, pg-hostpath-logclaim.json]
+  exit: [1]
+  contains: [/srv/pg]
+  why: The data directory is an unpinned hostPath. The PVC has the logs.
+- name: template-is-no-longer-pinned
+  command: [drain-check, w1, --state, hp-template-unpinned.json]
+  exit: [1]
+  contains: [/srv/pg]
+  why: The pod is pinned, but its successor is not.
+- name: update-unmounts-the-host-path
+  command: [plan, -f, hp-unmounted.json, --state, hp.json]
+  exit: [1]
+  contains: [no longer have its data]
+  why: The volume is still declared, but no container mounts it.
+- name: update-empties-two-statefulsets
+  command: [plan, -f, prom-sets-new.json, --state, prom-sets-enforced.json]
+  exit: [2]
+  contains: [one after the other]
+  why: Each StatefulSet has one of the two Prometheus replicas, on an emptyDir.
+- name: trust-for-a-left-directory-of-a-database
+  command: [drain-check, w4, --replace, --state, trust.json]
+  exit: [2]
+  contains: [other members have all data]
+  why: The same option also vouches for the database, so the check must say that.
+- name: control-recurring-job-of-longhorn
+  command: [drain-check, n2, --replace, --state, ../longhorn/detached.yaml, --state, lh-cron.json]
+  exit: [0]
+  why: A CronJob of Longhorn mounts only the system's own directory.
+- name: control-tmp-beside-a-claim
+  command: [drain-check, w3, --replace, --state, deploy-tmp.json]
+  exit: [0]
+  why: Beside a PVC, /tmp holds no data.
+- name: control-home-above-the-data-directory
+  command: [drain-check, w1, --state, pg-home.json]
+  exit: [0]
+  why: PGDATA is on the PVC, and the emptyDir is only the home directory.

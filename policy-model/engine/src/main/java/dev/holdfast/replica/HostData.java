@@ -111,12 +111,18 @@ public final class HostData {
 
     /**
      * Returns the nodes that a pod's template allows. A pod does not show whether its template has
-     * a {@code nodeName}.
+     * a {@code nodeName}, or has changed since.
      */
     public static NodeAffinity templateAffinity(ClusterView view, PodState pod) {
         return StatefulSetState.of(view, pod)
-                .flatMap(set -> set.template().namedNode())
-                .map(NodeAffinity::only)
+                .map(StatefulSetState::template)
+                .flatMap(template ->
+                        template.namedNode()
+                                .map(NodeAffinity::only)
+                                .or(() ->
+                                        Optional.of(template.constraints().affinity())
+                                                .filter(_ ->
+                                                        !template.needs().hostVolumes().isEmpty())))
                 .or(() ->
                         workloadOf(view, pod)
                                 .map(WorkloadWithHostPaths::affinity)

@@ -376,13 +376,17 @@ class MovesTest {
                         pod.needs.with(
                                 new PodMounts(
                                         Set.of("work"),
-                                        Map.of("work", List.of("/var/lib/db/data")))));
+                                        List.of(
+                                                new PodMounts.Mount(
+                                                        "work", "/var/lib/db/data", "")))));
         assertThat(cause()).isEqualTo(Cause.DELETES_DATA);
 
         each(pod ->
                 pod.needs =
                         pod.needs.with(
-                                new PodMounts(Set.of("work"), Map.of("work", List.of("/tmp")))));
+                                new PodMounts(
+                                        Set.of("work"),
+                                        List.of(new PodMounts.Mount("work", "/tmp", "")))));
         assertThat(move().pod().name()).isEqualTo("db-0");
     }
 

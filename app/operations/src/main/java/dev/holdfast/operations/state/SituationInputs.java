@@ -10,6 +10,7 @@ import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.generate.UnreadSettings;
 import dev.holdfast.presets.recognition.AutoscalerStatus;
+import dev.holdfast.presets.vendor.all.StorageOperators;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ListedFact;
@@ -73,6 +74,10 @@ public record SituationInputs(
                             all -> facts.addAll(WorkloadHostPaths.among(all.values())),
                             () -> facts.add(new ListedFact.UnlistedWorkloads(kind.resource())));
         }
+        facts.removeIf(fact ->
+                fact instanceof ListedFact.WorkloadWithHostPaths its
+                        && StorageOperators.ALL.stream()
+                                .anyMatch(system -> system.isOwnWorker(its.template())));
         return facts;
     }
 

@@ -347,7 +347,7 @@ final class FakeCluster implements DrainCluster, DrainJournal, NodeCommands {
                                         List.of(),
                                         List.of(),
                                         pod.needs.storesInPod(),
-                                        new PodMounts(Set.of("data"), Map.of()),
+                                        new PodMounts(Set.of("data"), List.of()),
                                         pod.needs.priority(),
                                         List.of(),
                                         Set.of(),

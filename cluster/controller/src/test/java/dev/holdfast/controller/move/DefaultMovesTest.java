@@ -159,7 +159,8 @@ final class DefaultMovesTest {
     @CsvSource({"/tmp, true", "/data, false"})
     void anEmptyDirIsAnObstacleOnlyIfItHasTheData(String path, boolean moves) {
         crowded();
-        PodMounts mounts = new PodMounts(Set.of("volume"), Map.of("volume", List.of(path)));
+        PodMounts mounts =
+                new PodMounts(Set.of("volume"), List.of(new PodMounts.Mount("volume", path, "")));
         story.pods()
                 .forEach(pod ->
                         story.edit(pod.name(), fields -> fields.needs = fields.needs.with(mounts)));

@@ -4,10 +4,8 @@ import dev.holdfast.cluster.document.Field;
 import dev.holdfast.cluster.document.SharedValues;
 import dev.holdfast.view.pod.PodMounts;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** Reads the {@link PodMounts} of a pod or a pod template. */
@@ -38,19 +36,19 @@ final class MountsReader {
         if (disks.isEmpty()) {
             return PodMounts.NONE;
         }
-        Map<String, List<String>> paths = new HashMap<>();
+        List<PodMounts.Mount> mounts = new ArrayList<>();
         for (Field container : spec.at("containers").items()) {
             for (Field mount : container.at("volumeMounts").items()) {
                 String name = mount.at("name").text();
                 if (disks.contains(name)) {
+                    String subPath = mount.at("subPath").text() + mount.at("subPathExpr").text();
                     mount.at("mountPath")
                             .nonEmptyText()
-                            .ifPresent(path ->
-                                    paths.computeIfAbsent(name, _ -> new ArrayList<>()).add(path));
+                            .ifPresent(
+                                    path -> mounts.add(new PodMounts.Mount(name, path, subPath)));
                 }
             }
         }
-        paths.replaceAll((_, all) -> List.copyOf(all));
-        return SharedValues.of(new PodMounts(emptyDirs, paths));
+        return SharedValues.of(new PodMounts(emptyDirs, mounts));
     }
 }

@@ -58,6 +58,11 @@ public final class WorkloadHostPaths {
                 PodState.pending(Metadata.namespace(workload), Metadata.name(workload))
                         .with(fields -> {
                             fields.labels = template.at("metadata").at("labels").texts();
+                            if (isCronJob(workload)) {
+                                fields.owner =
+                                        Optional.of(
+                                                new PodState.Owner("Job", Metadata.name(workload)));
+                            }
                             fields.constraints = PodReader.constraints(template.at("spec"));
                             fields.needs = PodNeeds.NONE.withHostVolumes(volumes(workload));
                         });
@@ -84,7 +89,13 @@ public final class WorkloadHostPaths {
     }
 
     private static List<HostPathVolume> volumes(Field workload) {
-        return HostPaths.OWN.volumes(template(workload).at("spec"), false).stream()
+        Field spec = template(workload).at("spec");
+        boolean hasClaims =
+                spec.at("volumes").items().stream()
+                        .anyMatch(volume ->
+                                volume.at("persistentVolumeClaim").isPresent()
+                                        || volume.at("ephemeral").isPresent());
+        return HostPaths.OWN.volumes(spec, hasClaims).stream()
                 .filter(volume -> volume.hasData() && !volume.ifMember())
                 .toList();
     }

@@ -72,7 +72,7 @@ public record ReplacedCopies(
         NONE("not known to be safe to destroy"),
         OTHER_COPY("with a current copy on a host that stays"),
         DATABASE("whose data other members have"),
-        ACCEPTED("accepted with --accept-data-loss"),
+        ACCEPTED("accepted with --accept-data-loss or --trust"),
         NEVER_WRITTEN("never written"),
         BEING_DELETED("being deleted by the storage system"),
         AVAILABLE("Available and never claimed"),

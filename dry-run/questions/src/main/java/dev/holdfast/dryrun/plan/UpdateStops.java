@@ -66,12 +66,11 @@ record UpdateStops(
     /** Judges each update by itself, and then those together that share a replica group. */
     void judge(List<UpdateStep> updates) {
         Map<PolicyMembers.GroupKey, List<Stops>> byGroup = new LinkedHashMap<>();
+        List<PodState> emptied = new ArrayList<>();
         for (UpdateStep step : updates) {
             Stops stops = stopsOf(step);
-            if (leavesData(stops, step)) {
-                continue;
-            }
-            if (isSafe(stops, step) && stops.atOnce() > 0) {
+            objectToLeftData(stops, step);
+            if (isSafe(stops, step) && keepsData(stops, emptied) && stops.atOnce() > 0) {
                 stops.members.stream()
                         .flatMap(pod ->
                                 stops.view.policiesOf(pod).stream()
@@ -106,33 +105,54 @@ record UpdateStops(
     /**
      * Objects if a new pod does not mount a disk with its predecessor's data, whatever others have.
      */
-    private boolean leavesData(Stops stops, UpdateStep step) {
-        boolean leaves = false;
+    private void objectToLeftData(Stops stops, UpdateStep step) {
         for (PodState pod : stops.members) {
-            leaves |=
-                    step.next().stream()
-                            .filter(next ->
-                                    !step.update().isInPlace() || next.name().equals(pod.name()))
-                            .findFirst()
-                            // An operator adds the mounts itself, so its resource does not show
-                            // them.
-                            .map(next ->
-                                    step.update().controller() == PodUpdate.Controller.OPERATOR
-                                            ? next.with(its ->
-                                                    its.needs =
-                                                            its.needs.with(pod.needs().mounts()))
-                                            : next)
-                            .filter(next -> objectToLeftData(stops.view, pod, next, objections))
-                            .isPresent();
+            step.next().stream()
+                    .filter(next -> !step.update().isInPlace() || next.name().equals(pod.name()))
+                    .findFirst()
+                    // An operator adds the mounts itself, so its resource does not show them.
+                    .map(next ->
+                            step.update().controller() == PodUpdate.Controller.OPERATOR
+                                    ? next.with(
+                                            its -> its.needs = its.needs.with(pod.needs().mounts()))
+                                    : next)
+                    .ifPresent(next -> objectToLeftData(stops.view, pod, next, objections));
         }
-        return leaves;
     }
 
     /**
-     * Objects to each disk that only the new template takes from a pod, and returns whether there
-     * is one.
+     * Objects if the data is gone once all these members have restarted, and returns whether it is
+     * kept.
+     *
+     * @param emptied the members that earlier updates have emptied for good; these are added
      */
-    static boolean objectToLeftData(
+    private boolean keepsData(Stops stops, List<PodState> emptied) {
+        List<PodState> own = new UnfilledMembers(stops.view, situation.now()).among(stops.members);
+        if (own.isEmpty()) {
+            return true;
+        }
+        List<PodState> all = Stream.concat(emptied.stream(), own.stream()).toList();
+        EvictionAnswer inTurn =
+                settled(
+                        stops.view,
+                        all.size(),
+                        (view, now) -> new UnfilledMembers(view, now).add(all));
+        if (inTurn.allowed()) {
+            emptied.addAll(own);
+        } else {
+            objections.doubt(
+                    "the update of %s empties its members one after the other: %s"
+                            .formatted(stops.update.key(), inTurn.reasons().getFirst().message()),
+                    ToDo.of(
+                            "move the data to PVCs first. If it may be lost, annotate the workload with "
+                                    + WellKnown.DATA
+                                    + "=none, or set volume.copies: 0 in your own policy"));
+        }
+        return inTurn.allowed();
+    }
+
+    /** Objects to each disk that only the new template takes from a pod. */
+    static void objectToLeftData(
             ClusterView view, PodState pod, PodState next, PlanObjections objections) {
         List<DataLoss> left = new ArrayList<>(DataLoss.of(view, pod, new DataStep.Update(next)));
         left.removeAll(DataLoss.of(view, pod, DataStep.STOP));
@@ -141,7 +161,6 @@ record UpdateStops(
                         "%s would no longer have its data in %s".formatted(pod.key(), data.place()),
                         ToDo.of(
                                 "keep that volume mounted, or copy its data to the new volume first. Do not let a GitOps tool prune it meanwhile")));
-        return !left.isEmpty();
     }
 
     /** Objects to the first stop that is not safe, and returns whether there is none. */
@@ -170,21 +189,6 @@ record UpdateStops(
                 objections.refuse("the restart of " + pod.key() + " in the update", answer);
                 return false;
             }
-        }
-        EvictionAnswer inTurn =
-                settled(
-                        stops.view,
-                        stops.members.size(),
-                        (view, now) -> new UnfilledMembers(view, now).add(stops.members));
-        if (!inTurn.allowed()) {
-            objections.doubt(
-                    "the update of %s empties its members one after the other: %s"
-                            .formatted(update.key(), inTurn.reasons().getFirst().message()),
-                    ToDo.of(
-                            "move the data to PVCs first. If it may be lost, annotate the workload with "
-                                    + WellKnown.DATA
-                                    + "=none"));
-            return false;
         }
         // A StatefulSet and an operator wait for each pod, whatever data it has.
         Optional<PodState> awaited =

@@ -3,15 +3,19 @@ package dev.holdfast.eviction.members;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.policy.Role;
+import dev.holdfast.replica.DataPins;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.HostData;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.pod.HostPathVolume;
 import dev.holdfast.view.pod.PodMounts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -103,7 +107,16 @@ public record DataLoss(Kind kind, String name) {
             case DataStep.Stop _, DataStep.Move _ -> data.goesWith(pod);
             case DataStep.NewClaims _ -> true;
             case DataStep.Update(PodState next) ->
-                    data.goesWith(pod) || !keeps(pod, next, data.mount());
+                    data.goesWith(pod)
+                            || !keeps(
+                                    view,
+                                    pod,
+                                    data.mount().volume(),
+                                    next,
+                                    next.claims().stream()
+                                            .filter(its -> its.claim().equals(data.mount().claim()))
+                                            .map(PodState.Mount::volume)
+                                            .toList());
             case DataStep.Removal(boolean deletesClaims) ->
                     data.goesWith(pod)
                             || (deletesClaims && !data.unbound() && isMadeFor(pod, data));
@@ -118,46 +131,94 @@ public record DataLoss(Kind kind, String name) {
     }
 
     /**
-     * Whether a successor has a claim, and mounts it if the pod is seen to. It may mount the claim
-     * at another path, but not give the old path to another volume.
+     * Whether a successor finds what a pod has in a volume. A preset's data directory must stay
+     * what it is. Otherwise the software may be told another path, so the mount may move, but
+     * nothing else may take its place.
+     *
+     * @param names the successor's names for the same disk
      */
-    private static boolean keeps(PodState pod, PodState next, PodState.Mount mount) {
-        List<String> before = pod.needs().mounts().pathsOf(mount.volume());
+    private static boolean keeps(
+            ClusterView view, PodState pod, String volume, PodState next, List<String> names) {
+        List<PodMounts.Mount> before = pod.needs().mounts().of(volume);
+        if (names.isEmpty() || before.isEmpty()) {
+            return !names.isEmpty();
+        }
         PodMounts after = next.needs().mounts();
-        List<String> volumes =
-                next.claims().stream()
-                        .filter(its -> its.claim().equals(mount.claim()))
-                        .map(PodState.Mount::volume)
+        BiPredicate<PodMounts.Mount, PodMounts.Mount> isSame =
+                (old, now) -> names.contains(now.volume()) && now.subPath().equals(old.subPath());
+        List<PodMounts.Mount> named =
+                EmptyDirs.dataDirectories(view, pod).stream()
+                        .filter(its -> its.volume().equals(volume))
                         .toList();
-        List<String> paths =
-                volumes.stream().flatMap(volume -> after.pathsOf(volume).stream()).toList();
-        return !volumes.isEmpty()
-                && (before.isEmpty() || !paths.isEmpty())
+        if (!named.isEmpty()) {
+            return named.stream()
+                    .allMatch(old ->
+                            after.find(old.path())
+                                    .filter(now -> isSame.test(old, now))
+                                    .isPresent());
+        }
+        Predicate<PodMounts.Mount> isTaken =
+                old ->
+                        after.mounts().stream().anyMatch(now -> now.path().equals(old.path()))
+                                && after.mounts().stream()
+                                        .noneMatch(now ->
+                                                now.path().equals(old.path())
+                                                        && isSame.test(old, now));
+        return before.stream().noneMatch(isTaken)
                 && before.stream()
-                        .allMatch(path ->
-                                paths.contains(path)
-                                        || after.paths().values().stream()
-                                                .noneMatch(other -> other.contains(path)));
+                        .anyMatch(old ->
+                                after.mounts().stream().anyMatch(now -> isSame.test(old, now)));
     }
 
-    /** The hostPaths of a pod with claims count only if the step is meant to leave them. */
+    /** Beside a claim, a routine step counts only a hostPath with the preset's data directory. */
     private static Stream<DataLoss> inHostPaths(ClusterView view, PodState pod, DataStep step) {
-        List<String> paths = HostData.of(view, pod);
-        if (paths.isEmpty() || (!pod.claims().isEmpty() && !step.isDeliberate())) {
+        List<HostPathVolume> volumes =
+                HostData.volumesOf(view, pod).stream()
+                        .filter(volume ->
+                                pod.claims().isEmpty()
+                                        || step.isDeliberate()
+                                        || EmptyDirs.dataDirectories(view, pod).stream()
+                                                .anyMatch(
+                                                        its -> its.volume().equals(volume.name())))
+                        .toList();
+        if (volumes.isEmpty()) {
             return Stream.empty();
         }
         Optional<String> node = DrainedPods.presentOrAwaitedNode(view, pod);
-        Predicate<String> isLeft =
+        Predicate<HostPathVolume> isLeft =
                 switch (step) {
                     case DataStep.Stop _ ->
-                            _ -> node.filter(at -> mayLeave(view, pod, at)).isPresent();
-                    case DataStep.Update(PodState next) ->
-                            path ->
+                            _ ->
                                     node.filter(at ->
-                                                    mayLeave(view, next, at)
-                                                            || !next.needs()
-                                                                    .hostPaths()
-                                                                    .contains(path))
+                                                    mayLeave(
+                                                            view,
+                                                            pod,
+                                                            HostData.templateAffinity(view, pod),
+                                                            at))
+                                            .isPresent();
+                    case DataStep.Update(PodState next) ->
+                            volume ->
+                                    node.filter(at ->
+                                                    mayLeave(view, next, affinityOf(view, next), at)
+                                                            || !keeps(
+                                                                    view,
+                                                                    pod,
+                                                                    volume.name(),
+                                                                    next,
+                                                                    next
+                                                                            .needs()
+                                                                            .hostVolumes()
+                                                                            .stream()
+                                                                            .filter(its ->
+                                                                                    its.hasData()
+                                                                                            && its.path()
+                                                                                                    .equals(
+                                                                                                            volume
+                                                                                                                    .path()))
+                                                                            .map(
+                                                                                    HostPathVolume
+                                                                                            ::name)
+                                                                            .toList()))
                                             .isPresent();
                     // Nothing more is lost with a node that is gone.
                     case DataStep.Move _, DataStep.NewClaims _ ->
@@ -167,13 +228,21 @@ public record DataLoss(Kind kind, String name) {
                     case DataStep.Replace(Predicate<String> nodes) ->
                             _ -> node.filter(nodes).isPresent();
                 };
-        return paths.stream().filter(isLeft).map(path -> new DataLoss(Kind.HOST_PATH, path));
+        return HostPathVolume.paths(volumes.stream().filter(isLeft).toList()).stream()
+                .map(path -> new DataLoss(Kind.HOST_PATH, path));
+    }
+
+    private static NodeAffinity affinityOf(ClusterView view, PodState next) {
+        return next.namedNode()
+                .map(NodeAffinity::only)
+                .orElseGet(() -> DataPins.without(view, next).constraints().affinity());
     }
 
     /** Whether a pod's successor may start on another node than this one. */
-    private static boolean mayLeave(ClusterView view, PodState pod, String node) {
+    private static boolean mayLeave(
+            ClusterView view, PodState pod, NodeAffinity affinity, String node) {
         return !pod.belongsToNode()
-                && Arrays.stream(view.matching(HostData.templateAffinity(view, pod)))
+                && Arrays.stream(view.matching(affinity))
                         .mapToObj(id -> requireNonNull(view.node(id)))
                         .anyMatch(other ->
                                 !other.name().equals(node) && HostData.toleratesRoleOf(pod, other));

@@ -7,9 +7,7 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.pod.HostPathVolume;
 import dev.holdfast.view.pod.PodMounts;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -66,20 +64,37 @@ public final class EmptyDirs {
         if (disks.isEmpty()) {
             return candidates;
         }
-        List<String> holders =
-                Durability.of(view, pod).dataDirectories().stream()
-                        .flatMap(directory -> holderOf(mounts, directory).stream())
-                        .toList();
-        if (!holders.isEmpty()) {
-            // A preset lists the directories of several images, of which a pod uses one.
-            return holders.stream().anyMatch(disks::contains)
-                    ? List.of()
-                    : candidates.stream().filter(holders::contains).toList();
+        List<PodMounts.Mount> named = dataDirectories(view, pod);
+        // A preset lists the directories of several images, of which a pod uses one.
+        if (named.stream().anyMatch(directory -> disks.contains(directory.volume()))) {
+            return List.of();
         }
-        return disks.stream()
-                        .anyMatch(name -> suggestsData(mounts, name) || isBelowVarLib(mounts, name))
-                ? List.of()
-                : candidates.stream().filter(name -> suggestsData(mounts, name)).toList();
+        boolean diskSuggestsData =
+                disks.stream()
+                        .anyMatch(
+                                name -> suggestsData(mounts, name) || isBelowVarLib(mounts, name));
+        if (named.isEmpty()) {
+            return candidates.stream()
+                    .filter(name -> !diskSuggestsData && suggestsData(mounts, name))
+                    .toList();
+        }
+        // An emptyDir further up, such as a home directory, may only make an image writable.
+        List<String> holders =
+                named.stream()
+                        .filter(directory ->
+                                !diskSuggestsData
+                                        || mounts.pathsOf(directory.volume())
+                                                .contains(directory.path()))
+                        .map(PodMounts.Mount::volume)
+                        .toList();
+        return candidates.stream().filter(holders::contains).toList();
+    }
+
+    /** Returns the data directories that a preset names, where a pod has them in volumes. */
+    static List<PodMounts.Mount> dataDirectories(ClusterView view, PodState pod) {
+        return Durability.of(view, pod).dataDirectories().stream()
+                .flatMap(directory -> pod.needs().mounts().find(directory).stream())
+                .toList();
     }
 
     private static boolean isAlwaysScratch(PodMounts mounts, String name) {
@@ -87,22 +102,6 @@ public final class EmptyDirs {
         return ALWAYS_SCRATCH.matcher(name).matches()
                 || (!paths.isEmpty()
                         && paths.stream().allMatch(path -> path.matches("/dev/shm/*")));
-    }
-
-    /** Returns the volume that is mounted at a directory, or nearest above it. */
-    private static Optional<String> holderOf(PodMounts mounts, String directory) {
-        Optional<String> holder = Optional.empty();
-        int longest = 0;
-        for (String name : new TreeSet<>(mounts.paths().keySet())) {
-            for (String path : mounts.pathsOf(name)) {
-                String prefix = path.endsWith("/") ? path : path + "/";
-                if ((directory + "/").startsWith(prefix) && prefix.length() > longest) {
-                    holder = Optional.of(name);
-                    longest = prefix.length();
-                }
-            }
-        }
-        return holder;
     }
 
     private static boolean suggestsData(PodMounts mounts, String name) {

@@ -21,6 +21,13 @@ record LossAdvice(GroupState state) {
     Optional<Remedy> howToAccept(List<PodState> deleted) {
         PodState pod = deleted.getFirst();
         if (state.data().isOnlyCopyInPod(pod)) {
+            if (hasLastingClaim(pod)) {
+                return Optional.of(
+                        new RiskRemedy.DeleteChecked(
+                                pod.namespace(),
+                                pod.name(),
+                                "the emptyDirs hold nothing of value"));
+            }
             // The annotation does not overrule a policy that a person wrote.
             return Optional.<Remedy>of(
                             new RiskRemedy.AcceptLossWithPod(
@@ -129,8 +136,16 @@ record LossAdvice(GroupState state) {
         if (!(step instanceof DataStep.Removal)) {
             remedies.add(new RiskRemedy.DeleteChecked(pod.namespace(), pod.name(), check));
         }
-        remedies.add(disposable(pod));
+        if (!hasLastingClaim(pod)) {
+            remedies.add(disposable(pod));
+        }
         return remedies;
+    }
+
+    /** To call such a pod's data disposable would also end the protection of its claim. */
+    private boolean hasLastingClaim(PodState pod) {
+        return DataVolume.allOf(state.context().view(), pod).stream()
+                .anyMatch(data -> !data.goesWith(pod));
     }
 
     /** Returns the advice that keeps a member's data through its restarts. */

@@ -89,7 +89,7 @@ public final class ScaleDown {
         }
         StatefulSetState statefulSet = staying(view, request.after());
         EvictionAnswer answer = judge(view, statefulSet, statefulSet.replicas(), leaving, now);
-        EvictionAnswer data = ofData(view, request, own, now);
+        EvictionAnswer data = ofData(view, request, leaving, now);
         if (answer.allowed() && !data.allowed()) {
             return data;
         }
@@ -117,22 +117,21 @@ public final class ScaleDown {
      * Judges the data that goes with the removed members, unless their operator has moved it away.
      */
     private static EvictionAnswer ofData(
-            ClusterView view, Request request, List<PodState> own, Instant now) {
+            ClusterView view, Request request, List<PodState> leaving, Instant now) {
         Optional<OperatorKind> operator = OperatorKind.of(request.after());
         if (operator.filter(OperatorKind::movesDataFirst).isPresent()) {
             return EvictionAnswer.ALLOWED;
         }
-        boolean deletesClaims =
-                request.after().deletesClaims()
-                        || operator.filter(its ->
-                                        its.claims(request.resource())
-                                                == OperatorKind.Claims.DELETED)
-                                .isPresent();
-        return Eviction.ofData(
-                FollowedSize.beforeLowering(view, own),
-                own,
-                new DataStep.Removal(deletesClaims),
-                now);
+        boolean byOperator =
+                operator.filter(its -> its.claims(request.resource()) != OperatorKind.Claims.KEPT)
+                        .isPresent();
+        EvictionAnswer answer =
+                Eviction.ofData(
+                        FollowedSize.beforeLowering(view, leaving),
+                        leaving,
+                        new DataStep.Removal(byOperator || request.after().deletesClaims()),
+                        now);
+        return byOperator ? answer.withReasons(ScaleDownAdvice::withOperatorKeepingClaims) : answer;
     }
 
     /** Adds the members of the same policies that other StatefulSets are still removing. */
@@ -175,16 +174,10 @@ public final class ScaleDown {
     static boolean allows(
             ClusterView view, StatefulSetState statefulSet, int replicas, Instant now) {
         List<PodState> last = leaving(view, statefulSet, replicas);
+        List<PodState> all = withOthersLeaving(view, statefulSet, last);
         return !last.isEmpty()
-                && judge(
-                                view,
-                                statefulSet,
-                                replicas,
-                                withOthersLeaving(view, statefulSet, last),
-                                now)
-                        .allowed()
-                && ofData(view, Request.of(statefulSet.withReplicas(replicas)), last, now)
-                        .allowed();
+                && judge(view, statefulSet, replicas, all, now).allowed()
+                && ofData(view, Request.of(statefulSet.withReplicas(replicas)), all, now).allowed();
     }
 
     /** Checks that the pods may go at once, and then that no goal of a policy gets worse. */

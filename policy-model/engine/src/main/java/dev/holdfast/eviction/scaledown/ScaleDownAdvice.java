@@ -189,4 +189,18 @@ final class ScaleDownAdvice {
                         selector.matches(one.templateLabels())
                                 && selector.matches(other.templateLabels()));
     }
+
+    /** A StatefulSet's retention policy does not keep the claims that an operator deletes. */
+    static Reason withOperatorKeepingClaims(Reason reason) {
+        Remedy instead =
+                new Remedy.InWords(
+                        "make sure that the operator keeps the PVCs, as Percona's does without its finalizer delete-psmdb-pvc");
+        return new Reason(
+                reason.code(),
+                reason.message(),
+                reason.field(),
+                reason.remedies().stream()
+                        .map(remedy -> remedy instanceof Remedy.RetainClaims ? instead : remedy)
+                        .toList());
+    }
 }

@@ -5,9 +5,11 @@ import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.HostData;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ListedFact;
+import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Tells on which nodes a workload may have left a hostPath. Kubernetes does not record where a pod
@@ -50,6 +52,26 @@ final class FormerNodes {
                                                 <= HostData.workloadCreated(view, pod)
                                                         + patienceWith(pod))
                         .allMatch(data -> data.affinity().matches(node));
+    }
+
+    /**
+     * Whether fencing may have deleted a DaemonSet's pod from a node. Each pod names its own node,
+     * so only labels count.
+     */
+    static boolean mayHaveLostDaemon(PodState sibling, NodeState node) {
+        List<NodeAffinity.Term> terms = sibling.constraints().affinity().terms();
+        return node.isOutOfService()
+                && HostData.toleratesRoleOf(sibling, node)
+                && (terms.isEmpty()
+                        || terms.stream()
+                                .anyMatch(term ->
+                                        term.labels().isEmpty()
+                                                || new NodeAffinity(
+                                                                List.of(
+                                                                        new NodeAffinity.Term(
+                                                                                term.labels(),
+                                                                                List.of())))
+                                                        .matches(node)));
     }
 
     private static long patienceWith(PodState pod) {

@@ -46,8 +46,13 @@ record HostPathText(ClusterView view, NodeHostPaths.Writer writer, String node) 
             remedies.add(
                     new RiskRemedy.TrustDatabase(
                             writer.key(),
-                            "nothing of value is left in %s on the nodes to be replaced"
-                                    .formatted(paths),
+                            "nothing of value is left in %s on the nodes to be replaced%s"
+                                    .formatted(
+                                            paths,
+                                            // The same option then vouches for the database.
+                                            view.policy(writer.key()).isPresent()
+                                                    ? ", and that other members have all data of those nodes"
+                                                    : ""),
                             /* queryFailed= */ false));
         }
         remedies.add(new FactRemedy.DescribeHostPath(writer.namespace(), writer.workload()));

@@ -86,6 +86,9 @@ public final class NodeHostPaths {
     /** The workloads that have a pod with a hostPath, as {@code namespace/kind/name}. */
     private final Set<String> withPods = new HashSet<>();
 
+    /** The DaemonSets in {@link #former}, as {@code namespace/name}. */
+    private final Set<String> daemonSets = new HashSet<>();
+
     NodeHostPaths(ClusterView view) {
         this.view = view;
         view.forEachPod(this::addPod);
@@ -168,6 +171,17 @@ public final class NodeHostPaths {
         List<String> read = HostData.onlyReadBy(view, pod);
         if (!read.isEmpty() && !isOfStorage(pod)) {
             pod.node().ifPresent(node -> add(node, writer(pod, Use.ONLY_READS, read)));
+        }
+        if (isDaemon
+                && !written.isEmpty()
+                && daemonSets.add(pod.namespace() + "/" + pod.owner().orElseThrow().name())) {
+            addFormer(
+                    pod.owner().orElseThrow().name(),
+                    pod.workload(),
+                    pod,
+                    Use.MAY_HAVE_MOVED,
+                    written,
+                    node -> FormerNodes.mayHaveLostDaemon(pod, node));
         }
         if (!isDaemon
                 && !pod.isOwnedBy("Job")
