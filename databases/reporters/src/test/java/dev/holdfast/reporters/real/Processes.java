@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -25,6 +26,9 @@ import java.util.stream.Stream;
  * in {@code target/servers}.
  */
 public final class Processes implements AutoCloseable {
+    /** The default of a pod. */
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(30);
+
     private final Path directory;
     private final Path logs;
     private final Watchdog watchdog;
@@ -123,7 +127,11 @@ public final class Processes implements AutoCloseable {
     }
 
     private synchronized void adopt(String name, ProcessHandle process) {
-        running.computeIfAbsent(name, _ -> new ArrayList<>()).add(process);
+        List<ProcessHandle> known = running.computeIfAbsent(name, _ -> new ArrayList<>());
+        if (known.contains(process)) {
+            return;
+        }
+        known.add(process);
         watchdog.add(process.pid());
         watchdog.add(-process.pid());
     }
@@ -172,6 +180,17 @@ public final class Processes implements AutoCloseable {
     /** The same. */
     public void kill(String... names) {
         kill(List.of(names));
+    }
+
+    /** Stops a server as the kubelet does: with SIGTERM, and with SIGKILL after a grace period. */
+    public void terminate(String name) {
+        ownProcess(name).ifPresent(ProcessHandle::destroy);
+        Wait.within(GRACE_PERIOD, () -> !isRunning(name));
+        kill(name);
+    }
+
+    private synchronized Optional<ProcessHandle> ownProcess(String name) {
+        return running.getOrDefault(name, List.of()).stream().findFirst();
     }
 
     /** In a container nobody may reap an orphan. Such a zombie has no command any more. */

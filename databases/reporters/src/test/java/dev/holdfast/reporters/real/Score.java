@@ -82,6 +82,7 @@ public final class Score {
         Optional<Grade> drain = ofDrain(answer, truth);
         String scenario = String.join("\t", database, state, answer.loss());
         write(
+                folder,
                 scenario,
                 String.join(
                         "\t",
@@ -108,8 +109,23 @@ public final class Score {
         assertThat(asked.toString()).contains(sentence);
     }
 
+    /** Records what happened in one state of a {@link DiskTrial}. */
+    void recordDisks(String state, DiskTrial.Count count) {
+        write(
+                folder.resolve("disks"),
+                database + "\t" + state,
+                "%d\t%d\t%d\t%d\t%d\t%s"
+                        .formatted(
+                                count.questions,
+                                count.yeses,
+                                count.destroyed.size(),
+                                count.lost,
+                                count.discarded,
+                                String.join("; ", count.answers)));
+    }
+
     /** A file for each scenario, so that a second run replaces its row. */
-    private void write(String scenario, String outcome) {
+    private static void write(Path folder, String scenario, String outcome) {
         try {
             Files.createDirectories(folder);
             Files.writeString(

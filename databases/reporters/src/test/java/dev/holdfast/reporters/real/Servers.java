@@ -39,6 +39,14 @@ public abstract class Servers implements AutoCloseable {
         return layout;
     }
 
+    public Processes processes() {
+        return processes;
+    }
+
+    public Wires wires() {
+        return wires;
+    }
+
     /** Kills a member, and makes its pod not Ready. */
     public void down(String pod) {
         processes.kill(pod);

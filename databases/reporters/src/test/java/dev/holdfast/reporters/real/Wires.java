@@ -65,10 +65,21 @@ public final class Wires implements AutoCloseable {
         }
     }
 
+    /** Ends the cut. The connections that have lost data are closed. */
+    public void mend() throws IOException {
+        cut = Set.of();
+        for (Socket caller : open.keySet()) {
+            if (dropped.remove(caller)) {
+                caller.close();
+            }
+        }
+    }
+
     private void pass(Socket caller, String server, InetAddress host, int port) {
         open.put(caller, server);
         try (caller) {
             if (isCut(caller, server)) {
+                dropped.add(caller);
                 caller.getInputStream().transferTo(OutputStream.nullOutputStream());
             } else {
                 try (Socket called = new Socket(host, port)) {

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Three real members of Patroni and one etcd. {@code pay-0} starts as the primary. */
 final class PatroniCluster implements AutoCloseable {
@@ -89,9 +90,17 @@ final class PatroniCluster implements AutoCloseable {
         }
     }
 
-    private void adopt(String pod) throws IOException {
-        Path file = processes.directory().resolve(pod + "/postmaster.pid");
-        processes.adopt(pod, Long.parseLong(Files.readAllLines(file).getFirst()));
+    /** Counts the postmaster, which leaves its parent, as a part of a member that runs. */
+    void adopt(String pod) {
+        try (Stream<String> lines = Files.lines(pidFile(pod))) {
+            lines.findFirst().ifPresent(pid -> processes.adopt(pod, Long.parseLong(pid)));
+        } catch (IOException _) {
+            // PostgreSQL has not started yet.
+        }
+    }
+
+    private Path pidFile(String pod) {
+        return processes.directory().resolve(pod + "/postmaster.pid");
     }
 
     private String address(String pod) {
@@ -150,6 +159,10 @@ final class PatroniCluster implements AutoCloseable {
         return layout;
     }
 
+    Processes processes() {
+        return processes;
+    }
+
     void place(String... pods) {
         layout = layout.with(pods);
     }
@@ -160,9 +173,12 @@ final class PatroniCluster implements AutoCloseable {
 
     /** Kills members, and deletes their keys as etcd would when their leases end. */
     void kill(List<String> pods) throws IOException {
+        pods.forEach(this::adopt);
         processes.kill(pods);
         layout = layout.down(pods);
         for (String pod : pods) {
+            // Another process may get that id, and must not be adopted.
+            Files.deleteIfExists(pidFile(pod));
             etcd("del", "/service/pay/members/" + pod);
             if (etcd("get", "/service/pay/leader").endsWith(pod)) {
                 etcd("del", "/service/pay/leader");
@@ -177,6 +193,32 @@ final class PatroniCluster implements AutoCloseable {
                 processes.directory() + "/pay-0.yaml",
                 "pause",
                 "--wait");
+    }
+
+    /** Promotes a standby, however far it is behind. */
+    void failOver(String standby) throws IOException {
+        run(
+                home + "/venv/bin/patronictl",
+                "-c",
+                processes.directory() + "/pay-0.yaml",
+                "failover",
+                "--force",
+                "--candidate",
+                standby);
+    }
+
+    /** Writes so many bytes of WAL, and waits until Patroni has stored the primary's position. */
+    void advanceWal(String primary, int bytes) throws IOException {
+        sql(primary, "select pg_logical_emit_message(true, '', repeat('x', %d))".formatted(bytes));
+        String moved = "select pg_current_wal_flush_lsn() - '0/0' - 1000000";
+        long position = Long.parseLong(sql(primary, moved));
+        Wait.until(
+                "Patroni has stored the position",
+                () ->
+                        Long.parseLong(
+                                        etcd("get", "/service/pay/status")
+                                                .replaceFirst("(?s).*\"optime\":([0-9]+).*", "$1"))
+                                > position);
     }
 
     /** Stops the process that receives the WAL. Its connection stays open. */
@@ -296,6 +338,7 @@ final class PatroniCluster implements AutoCloseable {
 
     @Override
     public void close() {
+        layout.pods().forEach(this::adopt);
         processes.close();
     }
 }

@@ -7,15 +7,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.reporters.real.Answer;
 import dev.holdfast.reporters.real.Asked;
+import dev.holdfast.reporters.real.DiskTrial;
 import dev.holdfast.reporters.real.Score;
 import dev.holdfast.reporters.real.Truth;
 import dev.holdfast.reporters.real.Wait;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
 @Tag("full")
 final class PatroniServersIT {
@@ -56,6 +60,12 @@ final class PatroniServersIT {
         return List.of("pay-1", "pay-2").stream().filter(it -> asked.member(it).mayLead()).toList();
     }
 
+    @TestFactory
+    Stream<DynamicTest> noYesLosesAWrite() {
+        return DiskTrial.inAllStates(
+                SCORE, () -> new PatroniMembers("127.20." + CLUSTERS.incrementAndGet()));
+    }
+
     @Test
     void anyCurrentStandbyTakesOver() throws IOException {
         cluster.start("", "");
@@ -76,16 +86,7 @@ final class PatroniServersIT {
         cluster.start("maximum_lag_on_failover: 33554432", "");
         cluster.stall("pay-1");
         cluster.stall("pay-2");
-        cluster.sql("pay-0", "select pg_logical_emit_message(true, '', repeat('x', 53000000))");
-        String moved = "select pg_current_wal_flush_lsn() - '0/0' - 1000000";
-        long position = Long.parseLong(cluster.sql("pay-0", moved));
-        Wait.until(
-                "Patroni has stored the position",
-                () ->
-                        Long.parseLong(
-                                        cluster.etcd("get", "/service/pay/status")
-                                                .replaceFirst("(?s).*\"optime\":([0-9]+).*", "$1"))
-                                > position);
+        cluster.advanceWal("pay-0", 53_000_000);
 
         assertThat(cluster.ask().member("pay-1").because()).contains("is 53 MB behind");
         lose("standbys 53 MB behind", "pay-0", STOPS);
