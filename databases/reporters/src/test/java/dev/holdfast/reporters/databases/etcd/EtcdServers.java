@@ -33,6 +33,7 @@ final class EtcdServers extends Servers {
 
     private final Path program;
     private boolean wired;
+    private boolean preVote;
 
     /**
      * @param nodes of the pods, such as {@code a1 b1 c1}
@@ -50,6 +51,12 @@ final class EtcdServers extends Servers {
                                 .mapToObj(i -> "etcd-" + i + "@" + nodes[i])
                                 .toArray(String[]::new)));
         this.program = installed.resolve("bin/etcd");
+    }
+
+    /** A member that does not reach the leader will not depose it, as by default since 3.5. */
+    EtcdServers withPreVote() {
+        preVote = true;
+        return this;
     }
 
     /** Starts all pods as one cluster, and writes a key. */
@@ -112,10 +119,15 @@ final class EtcdServers extends Servers {
                 () -> {
                     // It gives up if another member has not heard of it yet.
                     if (!processes.isRunning(pod)) {
-                        launch(pod, layout.pods(), "existing", "http", List.of());
+                        launchAsNew(pod);
                     }
                     return post(pod, "/v3/maintenance/status", "{}").has("leader");
                 });
+    }
+
+    /** Starts a pod that was registered, and does not wait for it. */
+    void launchAsNew(String pod) {
+        launch(pod, layout.pods(), "existing", "http", List.of());
     }
 
     private void launch(
@@ -142,6 +154,9 @@ final class EtcdServers extends Servers {
                                 "--election-timeout=" + (wired ? 3000 : 1000),
                                 "--strict-reconfig-check=false",
                                 "--bcrypt-cost=4"));
+        if (preVote) {
+            command.add("--pre-vote");
+        }
         command.addAll(more);
         processes.start(pod, command);
     }

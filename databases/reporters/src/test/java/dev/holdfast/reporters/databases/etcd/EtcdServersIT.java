@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.reporters.real.Asked;
+import dev.holdfast.reporters.real.DiskTrial;
 import dev.holdfast.reporters.real.Installed;
 import dev.holdfast.reporters.real.Score;
 import dev.holdfast.reporters.real.SideBySide;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -49,6 +51,13 @@ final class EtcdServersIT {
     @TestFactory
     List<DynamicTest> allStatesOfTheNewest() {
         return new States("etcd-new", "etcd 3.7").hidden().further().logins().tests();
+    }
+
+    @Tag("full")
+    @TestFactory
+    Stream<DynamicTest> noYesLosesAWrite() {
+        Path installed = Installed.server("etcd");
+        return DiskTrial.inAllStates(new Score("etcd 3.4"), () -> new EtcdMembers(installed));
     }
 
     private static States old() {

@@ -147,11 +147,11 @@ final class MongoCluster implements AutoCloseable {
         }
     }
 
-    private static MongoCollection<Document> keys(MongoClient client) {
+    static MongoCollection<Document> keys(MongoClient client) {
         return client.getDatabase("shop").getCollection("keys");
     }
 
-    private MongoClient client(List<String> pods, String options) {
+    MongoClient client(List<String> pods, String options) {
         String hosts = pods.stream().map(layout::address).collect(Collectors.joining(","));
         return MongoClients.create("mongodb://%s/?%s".formatted(hosts, options));
     }

@@ -11,6 +11,7 @@ import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.report.ReportSpec;
 import dev.holdfast.reporters.real.Answer;
 import dev.holdfast.reporters.real.Asked;
+import dev.holdfast.reporters.real.DiskTrial;
 import dev.holdfast.reporters.real.Layout;
 import dev.holdfast.reporters.real.Score;
 import dev.holdfast.reporters.real.TlsFiles;
@@ -26,10 +27,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
 @Tag("full")
 final class MongoDbServersIT {
@@ -58,6 +62,11 @@ final class MongoDbServersIT {
         Truth truth = cluster.truth(seeds, expected);
         answers.forEach(answer -> SCORE.record(state, answer, truth));
         assertThat(truth).isEqualTo(expected);
+    }
+
+    @TestFactory
+    Stream<DynamicTest> noYesLosesAWrite() {
+        return DiskTrial.inAllStates(SCORE, () -> new MongoMembers(network));
     }
 
     @Test

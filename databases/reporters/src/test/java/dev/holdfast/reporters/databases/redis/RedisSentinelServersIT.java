@@ -5,6 +5,9 @@ import static dev.holdfast.reporters.real.Truth.STOPS;
 import static dev.holdfast.reporters.real.Truth.WORKS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.reporters.real.DiskState;
+import dev.holdfast.reporters.real.DiskTrial;
+import dev.holdfast.reporters.real.Installed;
 import dev.holdfast.reporters.real.Score;
 import dev.holdfast.reporters.real.TlsFiles;
 import dev.holdfast.reporters.real.Truth;
@@ -13,6 +16,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.function.ThrowingConsumer;
@@ -20,11 +27,27 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 /** The reporter and the engine against real servers of Valkey and Redis, with Sentinels. */
 @EnabledOnOs(OS.LINUX)
 final class RedisSentinelServersIT extends RedisScenarios {
+    private static final Score DISKS = new Score("Valkey 9.1, Sentinel");
     private static final String BESIDE = "m0@a1 r0@b1 r1@c1";
     private static final String APART = BESIDE + " s0@a2 s1@b2 s2@c2";
     private static final String PACKED = BESIDE + " s0@a2 s1@a3 s2@c2";
     private static final List<String> SERVERS = List.of("m0", "r0", "r1");
     private static final List<String> REPLICAS = List.of("r0", "r1");
+
+    @TestFactory
+    Stream<DynamicTest> noYesLosesAWriteOfADeadMaster() {
+        return DiskTrial.in(DISKS, RedisSentinelServersIT::valkey, DiskState.BEFORE_ELECTION);
+    }
+
+    @Tag("full")
+    @TestFactory
+    Stream<DynamicTest> noYesLosesAWrite() {
+        return DiskTrial.inAllStates(DISKS, RedisSentinelServersIT::valkey);
+    }
+
+    private static SentinelMembers valkey() {
+        return new SentinelMembers(Installed.server("valkey"));
+    }
 
     @Override
     void hidden() {
