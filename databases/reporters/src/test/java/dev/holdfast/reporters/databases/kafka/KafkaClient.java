@@ -8,6 +8,7 @@ import dev.holdfast.reporters.real.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -207,11 +208,7 @@ public final class KafkaClient implements AutoCloseable {
     boolean reads() {
         Set<List<Object>> missing = new HashSet<>();
         written.forEach((part, keys) -> keys.forEach(key -> missing.add(List.of(part, key))));
-        Map<String, Object> own =
-                Map.of("allow.auto.create.topics", false, "fetch.max.wait.ms", 50);
-        try (var consumer =
-                new KafkaConsumer<>(
-                        settings(own), new StringDeserializer(), new StringDeserializer())) {
+        try (var consumer = consumer()) {
             consumer.assign(written.keySet());
             written.keySet().forEach(partition -> consumer.seek(partition, 0));
             return Wait.within(
@@ -224,6 +221,35 @@ public final class KafkaClient implements AutoCloseable {
                         return missing.isEmpty();
                     });
         }
+    }
+
+    /** Reads a topic's first partition to its end, and returns the values that have one key. */
+    List<String> values(String topic, String key) {
+        TopicPartition partition = new TopicPartition(topic, 0);
+        List<String> values = new ArrayList<>();
+        try (var consumer = consumer()) {
+            consumer.assign(List.of(partition));
+            consumer.seek(partition, 0);
+            long end = Collections.max(consumer.endOffsets(List.of(partition)).values());
+            Wait.until(
+                    topic + " is read",
+                    () -> {
+                        for (var record : consumer.poll(Duration.ofMillis(300))) {
+                            if (key.equals(record.key())) {
+                                values.add(record.value());
+                            }
+                        }
+                        return consumer.position(partition) >= end;
+                    });
+        }
+        return values;
+    }
+
+    private KafkaConsumer<String, String> consumer() {
+        Map<String, Object> own =
+                Map.of("allow.auto.create.topics", false, "fetch.max.wait.ms", 50);
+        return new KafkaConsumer<>(
+                settings(own), new StringDeserializer(), new StringDeserializer());
     }
 
     @Override

@@ -114,16 +114,21 @@ public final class KafkaServers implements AutoCloseable {
                                     String.join(",", roles),
                                     String.join(",", listeners),
                                     voters);
-            String file = configure(pod, own + more.apply(pod));
-            String cluster = "aG9sZGZhc3QtdGVzdGluZw";
-            processes.run(
-                    pod + "-format",
-                    java("kafka.tools.StorageTool", "format", "-t", cluster, "-c", file),
-                    Map.of());
+            configure(pod, own + more.apply(pod));
+            format(pod);
         }
         layout.pods().forEach(pod -> processes.start(pod, java("kafka.Kafka", pod + ".conf")));
         awaitBrokers();
         return this;
+    }
+
+    /** Prepares the empty disk of a pod for KRaft. */
+    void format(String pod) {
+        String cluster = "aG9sZGZhc3QtdGVzdGluZw";
+        processes.run(
+                pod + "-format",
+                java("kafka.tools.StorageTool", "format", "-t", cluster, "-c", pod + ".conf"),
+                Map.of());
     }
 
     /** Starts one ZooKeeper, and all pods as brokers. */

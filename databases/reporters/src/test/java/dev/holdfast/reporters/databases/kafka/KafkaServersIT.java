@@ -9,6 +9,7 @@ import dev.holdfast.report.ReportSpec;
 import dev.holdfast.reporters.databases.mesh.Mesh;
 import dev.holdfast.reporters.real.Answer;
 import dev.holdfast.reporters.real.Asked;
+import dev.holdfast.reporters.real.DiskTrial;
 import dev.holdfast.reporters.real.Layout;
 import dev.holdfast.reporters.real.Score;
 import dev.holdfast.reporters.real.Wires;
@@ -17,11 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
 /** Reports about real Kafka clusters, against what producers and consumers see after a loss. */
 @Tag("full")
@@ -39,6 +43,12 @@ class KafkaServersIT {
 
     private static Predicate<ReportSpec> hasTopic(String name) {
         return has(group -> group.name().equals("topic " + name));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> noYesLosesAWrite() {
+        return DiskTrial.inAllStates(
+                new Score("Kafka " + VERSION), () -> new KafkaMembers(three("127.30.20")));
     }
 
     @Test

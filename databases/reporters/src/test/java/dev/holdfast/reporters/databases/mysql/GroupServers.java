@@ -40,8 +40,7 @@ final class GroupServers extends MySqlServers {
                 layout.pods().stream().map(_ -> "127.0.0.1:" + PORTS.incrementAndGet()).toList();
         for (String pod : layout.pods()) {
             int index = layout.pods().indexOf(pod);
-            processes.run(
-                    "copy", List.of("sh", "-c", "cp -a empty $0 && rm $0/auto.cnf", pod), Map.of());
+            initialize(pod);
             TlsFiles.Issued own = tls.member(layout, pod);
             List<String> command =
                     new ArrayList<>(
@@ -79,6 +78,12 @@ final class GroupServers extends MySqlServers {
                             .formatted(pod.equals("db-0")));
         }
         fill("SELECT ON performance_schema.*");
+    }
+
+    /** Gives a member the folder of a new server. */
+    void initialize(String pod) {
+        processes.run(
+                "copy", List.of("sh", "-c", "cp -a empty $0 && rm $0/auto.cnf", pod), Map.of());
     }
 
     /**

@@ -11,6 +11,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.mysqlclient.MySQLConnectOptions;
 import io.vertx.mysqlclient.MySQLConnection;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,6 +36,7 @@ public abstract class MySqlServers extends Servers {
     private static final Vertx VERTX = Vertx.vertx(new VertxOptions().setUseDaemonThread(true));
 
     private final List<MySQLConnection> open = new CopyOnWriteArrayList<>();
+    private int flushAtCommit = 0;
 
     MySqlServers() {
         this(CLUSTERS.incrementAndGet());
@@ -42,6 +44,11 @@ public abstract class MySqlServers extends Servers {
 
     private MySqlServers(int number) {
         super("mysql-" + number, Layout.of("127.41." + number, "db-0@a1", "db-1@b1", "db-2@c1"));
+    }
+
+    /** The servers that start from now on hand each commit to the operating system. */
+    void keepCommitsOfKilledServers() {
+        flushAtCommit = 2;
     }
 
     /** The options that both kinds of servers need. The user {@code test} may do everything. */
@@ -61,7 +68,7 @@ public abstract class MySqlServers extends Servers {
                 "--skip-name-resolve",
                 "--init-file=" + users,
                 "--innodb-buffer-pool-size=16M",
-                "--innodb-flush-log-at-trx-commit=0",
+                "--innodb-flush-log-at-trx-commit=" + flushAtCommit,
                 "--innodb-use-native-aio=0");
     }
 
@@ -81,7 +88,7 @@ public abstract class MySqlServers extends Servers {
         return sql(pod, statements, Wait.PATIENCE);
     }
 
-    private List<String> sql(String pod, String statements, Duration limit) throws IOException {
+    List<String> sql(String pod, String statements, Duration limit) throws IOException {
         MySQLConnection connection = await(connect(pod), limit);
         try {
             return await(connection.query(statements).execute(), limit).stream()
@@ -92,10 +99,12 @@ public abstract class MySqlServers extends Servers {
         }
     }
 
-    /** Runs a statement in a session that stays, with its locks. */
-    void hold(String pod, String statement) throws IOException {
-        open.add(await(connect(pod), Wait.PATIENCE));
-        await(open.getLast().query(statement).execute(), Wait.PATIENCE);
+    /** Runs a statement in a session that stays, with its locks, until it is closed. */
+    Closeable hold(String pod, String statement) throws IOException {
+        MySQLConnection connection = await(connect(pod), Wait.PATIENCE);
+        open.add(connection);
+        await(connection.query(statement).execute(), Wait.PATIENCE);
+        return () -> await(connection.close(), Wait.PATIENCE);
     }
 
     private Future<MySQLConnection> connect(String pod) {
@@ -123,6 +132,10 @@ public abstract class MySqlServers extends Servers {
 
     Asked ask(Optional<DatabaseAccess.Tls> tls, String password) {
         return Asked.by("mysql", layout, access(tls, password));
+    }
+
+    static Asked ask(Layout pods) {
+        return Asked.by("mysql", pods, access(Optional.empty(), PASSWORD));
     }
 
     Asked askAfter(Asked earlier) {

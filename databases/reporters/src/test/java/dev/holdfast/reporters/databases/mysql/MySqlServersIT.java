@@ -6,6 +6,7 @@ import static dev.holdfast.reporters.real.Truth.WORKS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.reporters.real.Asked;
+import dev.holdfast.reporters.real.DiskTrial;
 import dev.holdfast.reporters.real.Score;
 import dev.holdfast.reporters.real.SideBySide;
 import dev.holdfast.reporters.real.Wait;
@@ -13,6 +14,7 @@ import dev.holdfast.reporters.targets.DatabaseAccess;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -26,6 +28,16 @@ final class MySqlServersIT {
     private static final Score GALERA = new Score("MariaDB of Debian, Galera");
 
     private final SideBySide all = new SideBySide(2);
+
+    @TestFactory
+    Stream<DynamicTest> noYesLosesAWriteOfAGroup() {
+        return DiskTrial.inAllStates(GROUP, GroupMembers::new);
+    }
+
+    @TestFactory
+    Stream<DynamicTest> noYesLosesAWriteOfGalera() {
+        return DiskTrial.inAllStates(GALERA, GaleraMembers::new);
+    }
 
     @TestFactory
     List<DynamicTest> groupReplication() {
