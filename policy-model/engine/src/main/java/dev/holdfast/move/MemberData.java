@@ -31,7 +31,8 @@ record MemberData(ClusterView view, PodState pod, List<Group> groups) {
     }
 
     private boolean isDeleted(Group group) {
-        List<DataLoss> lost = DataLoss.of(view, group.context().firstRole(pod), pod, DataStep.MOVE);
+        List<DataLoss> lost =
+                DataLoss.of(view, group.context().firstRole(pod), pod, new DataStep.Move());
         return lost.stream()
                 .anyMatch(data ->
                         data.kind() != DataLoss.Kind.CONTAINER || !othersHaveAllWrites(group));

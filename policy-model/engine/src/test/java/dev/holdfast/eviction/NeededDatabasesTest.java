@@ -139,14 +139,22 @@ final class NeededDatabasesTest {
     @Test
     void noDataIsDeletedWhileItIsDownForHoweverLong() {
         assertThat(
-                        Rebuild.of(cluster.view(), cluster.pod("db-0"), DataStep.NEW_CLAIMS, NOW)
+                        Rebuild.of(
+                                        cluster.view(),
+                                        cluster.pod("db-0"),
+                                        new DataStep.NewClaims(),
+                                        NOW)
                                 .allowed())
                 .isTrue();
 
         down(86_400, "k-0", "k-1");
 
         assertThat(
-                        Rebuild.of(cluster.view(), cluster.pod("db-0"), DataStep.NEW_CLAIMS, NOW)
+                        Rebuild.of(
+                                        cluster.view(),
+                                        cluster.pod("db-0"),
+                                        new DataStep.NewClaims(),
+                                        NOW)
                                 .reasons())
                 .singleElement()
                 .asString()

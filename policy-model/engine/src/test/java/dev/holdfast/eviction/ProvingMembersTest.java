@@ -61,8 +61,10 @@ final class ProvingMembersTest extends SixNodes {
     }
 
     private boolean mayMove() {
-        return Rebuild.of(cluster.view(), cluster.pod("db-0"), DataStep.NEW_CLAIMS, NOW).allowed()
-                && Rebuild.ofDisk(cluster.view(), cluster.pod("db-0"), DataStep.NEW_CLAIMS, NOW)
+        return Rebuild.of(cluster.view(), cluster.pod("db-0"), new DataStep.NewClaims(), NOW)
+                        .allowed()
+                && Rebuild.ofDisk(
+                                cluster.view(), cluster.pod("db-0"), new DataStep.NewClaims(), NOW)
                         .allowed();
     }
 
@@ -320,13 +322,21 @@ final class ProvingMembersTest extends SixNodes {
                         .local("db-1", "b1")
                         .replicated("db-0", Amount.Word.One, "a1")
                         .copy("db-0", "a1", Copy.State.Stale);
-        assertThat(reasons(Rebuild.of(async.view(), async.pod("db-0"), DataStep.NEW_CLAIMS, NOW)))
+        assertThat(
+                        reasons(
+                                Rebuild.of(
+                                        async.view(),
+                                        async.pod("db-0"),
+                                        new DataStep.NewClaims(),
+                                        NOW)))
                 .singleElement()
                 .asString()
                 .contains("the only copy of the newest writes");
 
         async.put(new Change.ListedPut(List.of(new ListedFact.WipedDisks("a1", AN_HOUR_AGO))));
-        assertThat(Rebuild.of(async.view(), async.pod("db-0"), DataStep.NEW_CLAIMS, NOW).allowed())
+        assertThat(
+                        Rebuild.of(async.view(), async.pod("db-0"), new DataStep.NewClaims(), NOW)
+                                .allowed())
                 .isTrue();
     }
 

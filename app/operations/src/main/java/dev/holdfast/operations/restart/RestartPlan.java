@@ -215,7 +215,7 @@ public record RestartPlan(
             Questions cluster, PodState pod, Choice choice, boolean unattended) {
         ClusterView view = cluster.databases().view();
         List<String> paths =
-                DataLoss.of(view, pod, DataStep.MOVE).stream()
+                DataLoss.of(view, pod, new DataStep.Move()).stream()
                         .filter(data -> data.kind() == DataLoss.Kind.HOST_PATH)
                         .map(DataLoss::name)
                         .toList();

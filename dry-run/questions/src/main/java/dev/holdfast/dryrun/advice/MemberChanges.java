@@ -125,7 +125,8 @@ final class MemberChanges {
         return !trial.isPrimary(pod)
                 && MisplacedDisk.besideWhom(trial.view(), pod).isPresent()
                 && places.of(trial.view(), pod).best().isEmpty()
-                && ProvingMembers.of(trial.view(), pod, DataStep.NEW_CLAIMS, places.now()).stream()
+                && ProvingMembers.of(trial.view(), pod, new DataStep.NewClaims(), places.now())
+                        .stream()
                         .allMatch(proof ->
                                 proof instanceof MembersProof.Proven
                                         || proof instanceof MembersProof.Unconfirmed
@@ -270,7 +271,8 @@ final class MemberChanges {
         }
         @Nullable NodeState node = pod.node().map(name -> trial.view().node(name)).orElse(null);
         if ((Rebuild.waitsForLostDisk(trial.view(), pod) || hasFaulted(trial, pod))
-                && Rebuild.of(trial.view(), pod, DataStep.NEW_CLAIMS, places.now()).allowed()) {
+                && Rebuild.of(trial.view(), pod, new DataStep.NewClaims(), places.now())
+                        .allowed()) {
             return rebuild(trial, pod).stream();
         }
         if (node == null) {
@@ -397,7 +399,7 @@ final class MemberChanges {
         List<DataLoss> lost =
                 pod.node().isEmpty() || pod.isOn(to.name())
                         ? List.of()
-                        : DataLoss.of(trial.view(), pod, DataStep.MOVE);
+                        : DataLoss.of(trial.view(), pod, new DataStep.Move());
         List<String> notes = new ArrayList<>(zone.isEmpty() ? List.of() : List.of(zone));
         namesOf(lost, DataLoss.Kind.HOST_PATH)
                 .ifPresent(paths ->
@@ -418,7 +420,7 @@ final class MemberChanges {
     }
 
     private static boolean losesData(AdviceTrial trial, PodState pod) {
-        return DataLoss.of(trial.view(), pod, DataStep.MOVE).stream()
+        return DataLoss.of(trial.view(), pod, new DataStep.Move()).stream()
                 .anyMatch(DataLoss::isInVolume);
     }
 

@@ -167,7 +167,7 @@ final class MoveAdvice {
      */
     private static Optional<String> afterCheck(
             MoveCheck check, ClusterView view, PodState pod, Instant now) {
-        List<Reason> reasons = Rebuild.ofDisk(view, pod, DataStep.NEW_CLAIMS, now).reasons();
+        List<Reason> reasons = Rebuild.ofDisk(view, pod, new DataStep.NewClaims(), now).reasons();
         if (reasons.isEmpty()
                 || reasons.stream()
                         .anyMatch(reason ->

@@ -155,7 +155,7 @@ record UpdateStops(
     static void objectToLeftData(
             ClusterView view, PodState pod, PodState next, PlanObjections objections) {
         List<DataLoss> left = new ArrayList<>(DataLoss.of(view, pod, new DataStep.Update(next)));
-        left.removeAll(DataLoss.of(view, pod, DataStep.STOP));
+        left.removeAll(DataLoss.of(view, pod, new DataStep.Stop()));
         left.forEach(data ->
                 objections.doubt(
                         "%s would no longer have its data in %s".formatted(pod.key(), data.place()),
@@ -181,7 +181,7 @@ record UpdateStops(
                             (view, now) ->
                                     update.pace().maxUnavailable() == 0
                                             ? Eviction.ofData(
-                                                    view, List.of(pod), DataStep.STOP, now)
+                                                    view, List.of(pod), new DataStep.Stop(), now)
                                             : Eviction.restart(view, pod, now));
             answer.warnings()
                     .forEach(warning -> objections.note("In the update, " + warning + "."));

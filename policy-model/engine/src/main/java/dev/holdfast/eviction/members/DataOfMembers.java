@@ -27,7 +27,8 @@ record DataOfMembers(GroupState state) {
 
     /** Whether deleting a member's pod deletes data, or leaves it behind. */
     boolean goesWith(PodState pod) {
-        return !lostIn(DataStep.STOP, pod).isEmpty() || (state.holdsData(pod) && goesWithNode(pod));
+        return !lostIn(new DataStep.Stop(), pod).isEmpty()
+                || (state.holdsData(pod) && goesWithNode(pod));
     }
 
     /** Whether a member's data lies only on nodes that are replaced. */
@@ -77,7 +78,7 @@ record DataOfMembers(GroupState state) {
      * an annotation.
      */
     boolean isOnlyCopyInPod(PodState pod) {
-        List<DataLoss> lost = lostIn(DataStep.STOP, pod);
+        List<DataLoss> lost = lostIn(new DataStep.Stop(), pod);
         return !lost.isEmpty()
                 && lost.stream().noneMatch(DataLoss::isOnDisk)
                 && outlivesItsNode(pod)
@@ -92,7 +93,7 @@ record DataOfMembers(GroupState state) {
     }
 
     boolean outlivesARestart(PodState pod) {
-        return lostIn(DataStep.STOP, pod).isEmpty();
+        return lostIn(new DataStep.Stop(), pod).isEmpty();
     }
 
     boolean isInMemory() {
@@ -116,6 +117,6 @@ record DataOfMembers(GroupState state) {
      * Whether a member's restart takes data from a volume, which the database must then copy back.
      */
     boolean needsResync(PodState pod) {
-        return lostIn(DataStep.STOP, pod).stream().anyMatch(DataLoss::isInVolume);
+        return lostIn(new DataStep.Stop(), pod).stream().anyMatch(DataLoss::isInVolume);
     }
 }

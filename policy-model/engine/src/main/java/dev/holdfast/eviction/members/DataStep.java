@@ -10,16 +10,7 @@ import java.util.function.Predicate;
  */
 public sealed interface DataStep {
 
-    /** An eviction or a restart. */
-    DataStep STOP = new Stop();
-
-    /** A restart that is meant to take the pod to another node. */
-    DataStep MOVE = new Move();
-
-    /** A move for which the member's claims are deleted. */
-    DataStep NEW_CLAIMS = new NewClaims();
-
-    /** The pod stops, and its successor starts wherever kube-scheduler puts it. */
+    /** An eviction or a restart: the successor starts wherever kube-scheduler puts it. */
     record Stop() implements DataStep {}
 
     /** The pod stops, so that its successor starts on another node with the same claims. */

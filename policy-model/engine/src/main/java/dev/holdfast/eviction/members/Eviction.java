@@ -170,7 +170,7 @@ public final class Eviction {
                 others.stream()
                         .filter(pod -> !view.reportsOf(pod).isEmpty() && comeback != Comeback.NEVER)
                         .filter(pod ->
-                                !DataLoss.of(view, pod, DataStep.STOP).isEmpty()
+                                !DataLoss.of(view, pod, new DataStep.Stop()).isEmpty()
                                         || replaced.filter(nodes ->
                                                         MemberDisks.lieOn(view, pod, nodes))
                                                 .isPresent())

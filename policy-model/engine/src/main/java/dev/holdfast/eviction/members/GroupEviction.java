@@ -71,7 +71,7 @@ final class GroupEviction {
      * that is down already costs no quorum.
      */
     void remove(Collection<PodState> pods) {
-        judge(pods, DataStep.STOP, /* onlyData= */ false);
+        judge(pods, new DataStep.Stop(), /* onlyData= */ false);
     }
 
     /** Judges only the data that these pods lose in a step, whatever stops meanwhile. */

@@ -150,7 +150,7 @@ record LossAdvice(GroupState state) {
 
     /** Returns the advice that keeps a member's data through its restarts. */
     private Remedy keep(PodState pod) {
-        return state.data().lostIn(DataStep.STOP, pod).stream()
+        return state.data().lostIn(new DataStep.Stop(), pod).stream()
                         .anyMatch(data -> data.kind() == DataLoss.Kind.HOST_PATH)
                 ? new Remedy.InWords(
                         "pin %s to its node, or move its data to a PVC, so that its successor finds that data"

@@ -38,7 +38,7 @@ record LostDisk(DataLoss.Kind kind, Optional<HostPathVolume> hostPath, List<PodS
                                     ? state.data().lostIn(step, pod)
                                     : DataLoss.of(view, pod, step));
             if (step instanceof DataStep.Replace) {
-                state.data().lostIn(DataStep.STOP, pod).stream()
+                state.data().lostIn(new DataStep.Stop(), pod).stream()
                         .filter(data -> data.kind() != DataLoss.Kind.HOST_PATH)
                         .forEach(lost::add);
             }

@@ -118,7 +118,8 @@ final class MoveRemedies {
         return down.stream()
                 .filter(pod -> pod.ordinal().isPresent() && Rebuild.waitsForLostDisk(view, pod))
                 .findFirst()
-                .filter(pod -> Rebuild.of(view, pod, DataStep.NEW_CLAIMS, view.time()).allowed())
+                .filter(pod ->
+                        Rebuild.of(view, pod, new DataStep.NewClaims(), view.time()).allowed())
                 .map(pod -> new Remedy.NewClaims(pod.namespace(), pod.name()));
     }
 

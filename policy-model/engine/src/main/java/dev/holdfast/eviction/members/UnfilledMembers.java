@@ -36,7 +36,7 @@ public final class UnfilledMembers {
         return pods.stream()
                 .filter(pod -> !Durability.of(view, pod).resyncs())
                 .filter(pod ->
-                        DataLoss.of(view, pod, DataStep.STOP).stream()
+                        DataLoss.of(view, pod, new DataStep.Stop()).stream()
                                 .anyMatch(DataLoss::isInVolume))
                 .toList();
     }
@@ -58,7 +58,7 @@ public final class UnfilledMembers {
         EvictionAnswer answer =
                 all.size() < 2
                         ? EvictionAnswer.ALLOWED
-                        : Eviction.ofData(view, all, DataStep.STOP, now);
+                        : Eviction.ofData(view, all, new DataStep.Stop(), now);
         if (answer.allowed()) {
             next.forEach(pod ->
                     policiesOf(pod)

@@ -116,7 +116,7 @@ public final class Restart {
                 new Remedy.InWords(
                         "set updateStrategy.type: RollingUpdate in %s; Recreate deletes all pods at once"
                                 .formatted(pod.workload()));
-        return Eviction.ofData(view, all, DataStep.STOP, now)
+        return Eviction.ofData(view, all, new DataStep.Stop(), now)
                 .withReasons(reason ->
                         new Reason(
                                 reason.code(),

@@ -136,18 +136,18 @@ public final class NodeHostPaths {
                         ? Stream.empty()
                         : former.stream().filter(each -> each.nodes.test(node)).map(Former::writer);
         return Stream.concat(known.stream(), left)
-                .filter(writer -> known.stream().noneMatch(other -> accountsFor(other, writer)))
+                .filter(writer -> known.stream().noneMatch(present -> accountsFor(present, writer)))
                 .distinct()
                 .sorted(Comparator.comparing(Writer::key))
                 .toList();
     }
 
     /** Whether the verdict on one writer's directories also settles another entry. */
-    private static boolean accountsFor(Writer writer, Writer other) {
-        return writer.use == Use.WRITES
-                && writer.paths.containsAll(other.paths)
-                && (other.use == Use.ONLY_READS
-                        || (other.use.isPast() && writer.key().equals(other.key())));
+    private static boolean accountsFor(Writer present, Writer writer) {
+        return present.use == Use.WRITES
+                && present.paths.containsAll(writer.paths)
+                && (writer.use == Use.ONLY_READS
+                        || (writer.use.isPast() && present.key().equals(writer.key())));
     }
 
     private void addPod(PodState pod) {

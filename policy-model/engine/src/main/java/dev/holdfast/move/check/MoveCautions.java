@@ -20,7 +20,7 @@ public record MoveCautions(ClusterView view, PodState pod, Instant now) {
         List<String> cautions = new ArrayList<>();
         MembersProof.Proven proven =
                 MembersProof.Proven.all(
-                        ProvingMembers.of(view, pod, DataStep.NEW_CLAIMS, now).stream()
+                        ProvingMembers.of(view, pod, new DataStep.NewClaims(), now).stream()
                                 .flatMap(proof ->
                                         proof instanceof MembersProof.Proven one
                                                 ? Stream.of(one)

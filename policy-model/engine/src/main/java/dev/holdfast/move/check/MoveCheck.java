@@ -97,7 +97,9 @@ public final class MoveCheck {
         MoveDecision decision = decide(pod, aim);
         if (decision instanceof Go go && go.deletesData()) {
             Optional<Refused> refused =
-                    againstDisk(pod, go.claims().isEmpty() ? DataStep.MOVE : DataStep.NEW_CLAIMS);
+                    againstDisk(
+                            pod,
+                            go.claims().isEmpty() ? new DataStep.Move() : new DataStep.NewClaims());
             return refused.isPresent() ? refused.get() : decision;
         }
         return decision;
@@ -276,11 +278,11 @@ public final class MoveCheck {
                                                 || better.contains(one.node().name()))))
                 .or(() -> notModelled(pod))
                 .or(() -> OwnerChecks.againstNextPod(view, pod))
-                .or(() -> deletesData ? againstRebuild(pod, DataStep.MOVE) : Optional.empty())
+                .or(() -> deletesData ? againstRebuild(pod, new DataStep.Move()) : Optional.empty())
                 // The eviction asks about the data too, and a query or the user may yet prove it.
                 .or(() ->
                         deletesData && !eviction.allowed()
-                                ? againstDisk(pod, DataStep.MOVE)
+                                ? againstDisk(pod, new DataStep.Move())
                                 : Optional.empty())
                 .or(() -> againstEviction(pod))
                 .<MoveDecision>map(refused -> refused)
@@ -317,7 +319,7 @@ public final class MoveCheck {
                         || !held
                         || (unparkable.isEmpty() && owner.parallel() && pod.ready());
         Optional<Refused> against =
-                againstRebuild(pod, DataStep.NEW_CLAIMS)
+                againstRebuild(pod, new DataStep.NewClaims())
                         .or(claims::againstDeletion)
                         .or(next::withoutRoom)
                         .or(() ->
@@ -337,7 +339,7 @@ public final class MoveCheck {
         }
         List<String> cautions = new ArrayList<>(cautions(pod));
         cautions.addAll(new MoveCautions(view, pod, now).ofDeleting());
-        for (String loss : Rebuild.of(view, pod, DataStep.NEW_CLAIMS, now).losses()) {
+        for (String loss : Rebuild.of(view, pod, new DataStep.NewClaims(), now).losses()) {
             cautions.add(loss + ". If its disk can come back, wait for it.");
         }
         if (parks && !owner.parallel()) {

@@ -49,7 +49,7 @@ public final class ParkCheck {
         }
         boolean deletesData = !Parking.of(view, List.of(pod), now).losses().isEmpty();
         if (deletesData) {
-            EvictionAnswer rebuild = Rebuild.of(view, pod, DataStep.NEW_CLAIMS, now);
+            EvictionAnswer rebuild = Rebuild.of(view, pod, new DataStep.NewClaims(), now);
             if (!rebuild.allowed()) {
                 return rebuild.reasons().stream()
                                 .flatMap(reason -> reason.remedies().stream())
