@@ -58,7 +58,7 @@ final class RolesTest {
 
     @Test
     void everyResourceThatABuiltInPresetReadsMayBeWatchedButNoConfigMap() {
-        Set<String> expected = new TreeSet<>(Set.of("apps/deployments"));
+        Set<String> expected = new TreeSet<>(Set.of("apps/deployments", "batch/cronjobs"));
         Presets.builtIn().stream()
                 .flatMap(Preset::kinds)
                 .forEach(kind -> expected.add(kind.group() + "/" + kind.plural()));

@@ -93,7 +93,7 @@ final class DrainObjectsTest {
                 List.of(
                         PodReader.read(
                                 object(
-                                        "{'metadata': {'name': 'p', %s}, 'spec': {'nodeName': 'a1', 'volumes': [{'emptyDir': {}}, {'persistentVolumeClaim': {'claimName': 'c'}}]}, 'status': {'phase': '%s'}}"
+                                        "{'metadata': {'name': 'p', %s}, 'spec': {'nodeName': 'a1', 'volumes': [{'name': 'data', 'emptyDir': {}}, {'name': 'logs', 'persistentVolumeClaim': {'claimName': 'c'}}]}, 'status': {'phase': '%s'}}"
                                                 .formatted(metadata, phase)))),
                 new DrainOptions(
                         "",

@@ -20,10 +20,8 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.NodeState.Drained;
-import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.pod.PodMounts;
-import dev.holdfast.view.pod.PodResources;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -334,24 +332,17 @@ final class FakeCluster implements DrainCluster, DrainJournal, NodeCommands {
     @Override
     public void expire() {}
 
+    /** Puts a member's data into an emptyDir, and leaves only its logs on its claims. */
     void giveEmptyDir(String name) {
         state.change(
                 name,
-                pod ->
-                        pod.needs =
-                                new PodNeeds(
-                                        pod.needs.requests(),
-                                        List.of(),
-                                        List.of(),
-                                        false,
-                                        List.of(),
-                                        List.of(),
-                                        pod.needs.storesInPod(),
-                                        new PodMounts(Set.of("data"), List.of()),
-                                        pod.needs.priority(),
-                                        List.of(),
-                                        Set.of(),
-                                        PodResources.NONE));
+                pod -> {
+                    pod.needs = pod.needs.with(new PodMounts(Set.of("data"), List.of()));
+                    pod.claims =
+                            pod.claims.stream()
+                                    .map(mount -> new PodState.Mount("logs", mount.claim()))
+                                    .toList();
+                });
     }
 
     @Override

@@ -39,7 +39,7 @@ final class MoveCheckTest {
     private static final String THREE = "replication: {factor: 3}, " + GOAL;
     private static final String ALONE = THREE + ", quorum: {read: One, write: One}";
     private static final String NO_RESYNC =
-            "The database is not known to copy the older data to its new volumes, so only other members may have that.";
+            "The database is not known to copy the older data to its new volumes, so only other members may have that. Some databases need a step of their own for an empty member: see the manual of yours.";
 
     private final SmallCluster cluster =
             new SmallCluster("db")

@@ -23,10 +23,14 @@ record LossAdvice(GroupState state) {
         if (state.data().isOnlyCopyInPod(pod)) {
             if (hasLastingClaim(pod)) {
                 return Optional.of(
-                        new RiskRemedy.DeleteChecked(
-                                pod.namespace(),
-                                pod.name(),
-                                "the emptyDirs hold nothing of value"));
+                        state.context().policy().enforces(pod)
+                                ? new RiskRemedy.DeleteChecked(
+                                        pod.namespace(),
+                                        pod.name(),
+                                        "the emptyDirs hold nothing of value")
+                                : new Remedy.InWords(
+                                        "if the emptyDirs of %s may be lost, give holdfast drain --accept-pause --delete-emptydir-data"
+                                                .formatted(pod.name())));
             }
             // The annotation does not overrule a policy that a person wrote.
             return Optional.<Remedy>of(
