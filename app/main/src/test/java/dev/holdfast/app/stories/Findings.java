@@ -55,13 +55,11 @@ final class Findings {
 
     /**
      * Runs the first stories that wipe local disks. Returns a text for each broken promise, and one
-     * if too many stories needed an excuse for a lost write. With a report, only stories with
-     * hostPaths may need one.
+     * if too many stories needed an excuse for a lost write. With a report, none may need one.
      *
-     * @param onHostPaths the highest share of such stories among those with hostPaths
-     * @param onClaims the same among the others
+     * @param share the highest share of such stories
      */
-    static List<String> ofLocalDisks(long stories, double onHostPaths, double onClaims) {
+    static List<String> ofLocalDisks(long stories, double share) {
         Collection<Excuses> all = new ConcurrentLinkedQueue<>();
         List<String> found =
                 new ArrayList<>(
@@ -74,29 +72,18 @@ final class Findings {
                                                         .run(world -> all.add(new Excuses(world)))
                                                         .stream())
                                         .toList()));
-        List<Excuses> withHostPaths = all.stream().filter(Excuses::hostPaths).toList();
-        List<Excuses> withClaims = all.stream().filter(each -> !each.hostPaths).toList();
+        List<Excuses> ended = List.copyOf(all);
         Stream.of(
-                        tooMany("on hostPaths", withHostPaths, Excuses::unasked, onHostPaths),
-                        tooMany(
-                                "on hostPaths, with a report",
-                                withHostPaths,
-                                Excuses::reported,
-                                onHostPaths),
-                        tooMany("on PVCs", withClaims, Excuses::unasked, onClaims),
-                        tooMany("on PVCs, with a report", withClaims, Excuses::reported, 0))
+                        tooMany("without a report", ended, Excuses::unasked, share),
+                        tooMany("with a report", ended, Excuses::reported, 0))
                 .forEach(text -> text.ifPresent(found::add));
         return found;
     }
 
     /** Whether a story needed an excuse without a report, and with one. */
-    private record Excuses(long seed, boolean hostPaths, boolean unasked, boolean reported) {
+    private record Excuses(long seed, boolean unasked, boolean reported) {
         Excuses(World world) {
-            this(
-                    world.setting.seed(),
-                    world.setting.disks() == World.Disks.ENDANGERED_HOST_PATH,
-                    world.excused,
-                    world.excusedWithReport);
+            this(world.setting.seed(), world.excused, world.excusedWithReport);
         }
     }
 

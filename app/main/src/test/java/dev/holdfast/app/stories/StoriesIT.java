@@ -23,6 +23,6 @@ final class StoriesIT {
     @Test
     void noStoryLosesAWriteOnLocalDisks() {
         long stories = Long.getLong("holdfast.stories", 3000);
-        assertThat(Findings.ofLocalDisks(stories, 0.45, 0.001)).isEmpty();
+        assertThat(Findings.ofLocalDisks(stories, 0.001)).isEmpty();
     }
 }

@@ -41,8 +41,7 @@ import org.junit.jupiter.params.provider.FieldSource;
  * are destroyed or being deleted. From {@link Story#WIPED}, another tool also installs nodes again
  * under their old names, and a quarter of the databases keep their data in a hostPath. A yes is
  * excused where Kubernetes has forgotten what Holdfast needs, and the test fails if too many
- * stories need that excuse. With a report, only a hostPath that its pod left without a cordon is
- * excused, and a database whose report cannot see missing data. A node whose data old and healthy
+ * stories need that excuse. With a report, no story may need it. A node whose data old and healthy
  * members have must get a yes.
  *
  * <p>Stories from {@link Story#CHANGING} change a healthy cluster: Deployments roll with each
@@ -130,8 +129,7 @@ final class StoriesTest {
     @Test
     @Tag("slow")
     void noMoreLostWritesAreExcusedThanKubernetesHides() {
-        // Of these stories, 16 of the 39 with hostPaths need an excuse, and none of the others.
-        assertThat(Findings.ofLocalDisks(120, 0.42, 0)).isEmpty();
+        assertThat(Findings.ofLocalDisks(120, 0)).isEmpty();
     }
 
     @Test
