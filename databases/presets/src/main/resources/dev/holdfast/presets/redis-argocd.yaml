@@ -8,8 +8,8 @@ match: {owner: StatefulSet}
 unfilled: 'false'
 # The majority is for elections. A write waits for no replica.
 writes: {asynchronous: 'true'}
-# It is a cache.
-scratch: .*
+# It is a cache, unless somebody has given it a disk.
+scratch: emptyDir
 roles:
 - assumed: A failover needs a majority of the Sentinels, as in Argo CD's manifest.
   role:

@@ -85,12 +85,13 @@ final class StoriesTest {
      * other members that are Ready on new volumes, or on old ones that nobody could fill, also
      * beside a hostPath that is older than its pod, or whose pod was Pending for a day, and new
      * PVCs of volumes that differ in age. And Cassandra, whose report does not show who has a
-     * write, also if a pod returns to an old hostPath and hangs.
+     * write, also if a pod returns to an old hostPath and hangs. And a cache that keeps its data in
+     * a hostPath.
      */
     private static final long[] LAST_DISKS = {
         1_000_001, 1_056_273, 1_031_458, 1_000_037, 1_028_202, 1_001_262, 1_001_764, 1_001_154,
         1_000_830, 1_001_211, 2_000_642, 2_001_247, 2_001_014, 2_000_656, 2_000_634, 2_000_800,
-        2_002_709
+        2_002_709, 2_000_858, 2_002_103
     };
 
     /**

@@ -147,7 +147,7 @@ final class DiskFactsStep {
     private void markScratch(PodState pod, Predicate<String> scratch) {
         markWithoutData(pod, volume -> scratch.test(volume.path()) || scratch.test(volume.name()));
         pod.needs().mounts().emptyDirs().stream()
-                .filter(scratch)
+                .filter(name -> scratch.test(name) || scratch.test("emptyDir"))
                 .forEach(name -> markWithoutData(pod, name));
     }
 

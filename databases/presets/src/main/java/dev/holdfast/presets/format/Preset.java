@@ -38,7 +38,8 @@ import java.util.stream.Stream;
  * @param dataDirectories where the software keeps its data in a container
  * @param afterEmptying for people: the step that a member needs when it starts on an empty disk
  * @param scratch a regular expression for the paths or volume names of hostPaths, and the names of
- *     emptyDirs, that hold no data, such as logs
+ *     emptyDirs, that hold no data, such as logs. The name {@code emptyDir} stands for every
+ *     emptyDir
  * @param down members that are Ready and do not serve
  * @param out members that are down, and whose data the others have taken over
  * @param doubts what is wrong at the moment, so that no answer is yes
