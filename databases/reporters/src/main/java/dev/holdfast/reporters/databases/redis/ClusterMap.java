@@ -1,5 +1,7 @@
 package dev.holdfast.reporters.databases.redis;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.holdfast.reporters.ask.DatabaseConnection;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.targets.Pod;
@@ -90,6 +92,13 @@ final class ClusterMap {
                 Comparator.comparingLong(ClusterNode::epoch)
                         .thenComparingInt(it -> -it.slots().cardinality());
         return age.compare(one, other) >= 0 ? one : other;
+    }
+
+    /** Returns the servers that answer. */
+    Map<Pod, RedisServer> servers() {
+        Map<Pod, RedisServer> servers = new HashMap<>();
+        views.forEach((id, view) -> servers.put(requireNonNull(pods.get(id)), view.server()));
+        return servers;
     }
 
     Collection<ClusterNode> nodes() {

@@ -36,7 +36,9 @@ public final class RedisCluster implements Reporter {
                         .toList();
         List<View> judges =
                 voters.stream().flatMap(it -> map.view(it).stream()).filter(View::serves).toList();
-        Shards shards = new Shards(map, judges, maxLag, Shard.needsPersistence(database), seen);
+        StalledReplicas stalled = StalledReplicas.among(database, map.servers());
+        Shards shards =
+                new Shards(map, judges, maxLag, stalled, Shard.needsPersistence(database), seen);
         for (Map.Entry<ClusterNode, BitSet> master : owned.entrySet()) {
             shards.add(master.getKey(), master.getValue());
         }
@@ -115,6 +117,7 @@ public final class RedisCluster implements Reporter {
             ClusterMap map,
             List<View> judges,
             long maxLag,
+            StalledReplicas stalled,
             boolean needsPersistence,
             Observation seen) {
         void add(ClusterNode master, BitSet slots) throws Unanswered {
@@ -178,10 +181,11 @@ public final class RedisCluster implements Reporter {
                             ? Optional.of("loads its data").filter(_ -> server.get().isLoading())
                             : server.get().whyBehind(map.view(master).map(View::server), maxLag);
             boolean known = judges.stream().allMatch(judge -> knows(judge, node));
-            return own.or(() ->
-                    known
-                            ? Optional.empty()
-                            : Optional.of("is not reached or not known by all masters"));
+            return own.or(() -> map.pod(node).flatMap(stalled::whyBehind))
+                    .or(() ->
+                            known
+                                    ? Optional.empty()
+                                    : Optional.of("is not reached or not known by all masters"));
         }
 
         /** A master votes only for a node that it knows as a replica of the one that failed. */

@@ -37,6 +37,7 @@ public final class RedisSentinel implements Reporter {
         private final SentinelMap map;
         private final Observation seen;
         private final long maxLag;
+        private final StalledReplicas stalled;
         private final boolean needsPersistence;
 
         /** The pods that no master has yet. */
@@ -45,10 +46,11 @@ public final class RedisSentinel implements Reporter {
         /** The groups of the masters with their replicas. */
         private final List<GroupObservation> copies = new ArrayList<>();
 
-        Masters(DatabaseConnection database, SentinelMap map, Observation seen) throws Unanswered {
+        Masters(DatabaseConnection database, SentinelMap map, Observation seen) throws IOException {
             this.map = map;
             this.seen = seen;
             this.maxLag = RedisServer.maxLag(database);
+            this.stalled = StalledReplicas.among(database, map.servers());
             this.needsPersistence = Shard.needsPersistence(database);
             this.left = new LinkedHashSet<>(database.pods());
         }
@@ -167,7 +169,9 @@ public final class RedisSentinel implements Reporter {
                     Optional<String> behind =
                             server.isEmpty()
                                     ? Optional.of("does not answer")
-                                    : server.get().whyBehind(master, maxLag);
+                                    : server.get()
+                                            .whyBehind(master, maxLag)
+                                            .or(() -> stalled.whyBehind(pod));
                     behind.ifPresentOrElse(seen.member(pod)::behind, seen.member(pod)::current);
                 } else {
                     continue;

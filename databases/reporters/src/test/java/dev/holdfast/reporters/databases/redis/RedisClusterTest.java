@@ -76,6 +76,8 @@ final class RedisClusterTest {
         replies.change("db-0", "master_repl_offset:\\d+", "master_repl_offset:53000000");
 
         replies.option("maxLagBytes", "60000000");
+        assertThat(ask().member("db-3").because()).contains("has stalled: it applies no writes");
+        replies.advancing("db-3");
         assertThat(ask().member("db-3").current()).isTrue();
         replies.option("maxLagBytes", "60MB");
         assertThat(ask().report().failure())

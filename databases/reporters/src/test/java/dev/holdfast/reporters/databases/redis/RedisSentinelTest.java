@@ -41,6 +41,15 @@ final class RedisSentinelTest {
     }
 
     @Test
+    void aMasterStaysWhileItsReplicasApplyNothing() {
+        replies.change("db-0", "master_repl_offset:\\d+", "master_repl_offset:3000");
+        Asked asked = ask();
+
+        assertThat(asked.member("db-1").because()).contains("has stalled: it applies no writes");
+        assertThat(asked.without("a1").drain()).contains(FAIL);
+    }
+
+    @Test
     void serversAreFoundByTheirIdsWhereTheyAnnounceServices() {
         replies.change(".*", "127\\.0\\.0\\.", "127.0.9.");
 

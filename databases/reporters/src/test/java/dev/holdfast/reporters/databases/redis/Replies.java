@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -26,6 +27,7 @@ final class Replies {
 
     private final Map<String, String> byPod = new LinkedHashMap<>();
     private final Map<String, String> options = new HashMap<>();
+    private final Map<String, AtomicLong> offsets = new HashMap<>();
 
     Replies(String file) {
         JSON.readTree(Replies.class.getResourceAsStream(file))
@@ -53,6 +55,20 @@ final class Replies {
         return this;
     }
 
+    /** This replica has applied a little more at each request. */
+    Replies advancing(String pod) {
+        offsets.put(pod, new AtomicLong());
+        return this;
+    }
+
+    private String advanced(String pod, String replies) {
+        AtomicLong offset = offsets.get(pod);
+        return offset == null
+                ? replies
+                : replies.replaceAll(
+                        "slave_repl_offset:\\d+", "slave_repl_offset:" + offset.addAndGet(100));
+    }
+
     Replies option(String name, String value) {
         options.put(name, value);
         return this;
@@ -65,7 +81,7 @@ final class Replies {
         byPod.forEach((pod, replies) ->
                 database.server(
                         pod.contains(":") ? pod : pod + ":" + RedisServer.PORT,
-                        request -> reply(JSON.readTree(replies), request)));
+                        request -> reply(JSON.readTree(advanced(pod, replies)), request)));
         return new Asked(layout, database.report(reporter));
     }
 
