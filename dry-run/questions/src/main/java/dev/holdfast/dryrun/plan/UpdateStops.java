@@ -69,8 +69,11 @@ record UpdateStops(
         List<PodState> emptied = new ArrayList<>();
         for (UpdateStep step : updates) {
             Stops stops = stopsOf(step);
-            objectToLeftData(stops, step);
-            if (isSafe(stops, step) && keepsData(stops, emptied) && stops.atOnce() > 0) {
+            // A no about a restart would hide the doubt that matters more.
+            if (!leavesData(stops, step)
+                    && isSafe(stops, step)
+                    && keepsData(stops, emptied)
+                    && stops.atOnce() > 0) {
                 stops.members.stream()
                         .flatMap(pod ->
                                 stops.view.policiesOf(pod).stream()
@@ -105,19 +108,26 @@ record UpdateStops(
     /**
      * Objects if a new pod does not mount a disk with its predecessor's data, whatever others have.
      */
-    private void objectToLeftData(Stops stops, UpdateStep step) {
+    private boolean leavesData(Stops stops, UpdateStep step) {
+        boolean leaves = false;
         for (PodState pod : stops.members) {
-            step.next().stream()
-                    .filter(next -> !step.update().isInPlace() || next.name().equals(pod.name()))
-                    .findFirst()
-                    // An operator adds the mounts itself, so its resource does not show them.
-                    .map(next ->
-                            step.update().controller() == PodUpdate.Controller.OPERATOR
-                                    ? next.with(
-                                            its -> its.needs = its.needs.with(pod.needs().mounts()))
-                                    : next)
-                    .ifPresent(next -> objectToLeftData(stops.view, pod, next, objections));
+            leaves |=
+                    step.next().stream()
+                            .filter(next ->
+                                    !step.update().isInPlace() || next.name().equals(pod.name()))
+                            .findFirst()
+                            // An operator adds the mounts itself, so its resource does not show
+                            // them.
+                            .map(next ->
+                                    step.update().controller() == PodUpdate.Controller.OPERATOR
+                                            ? next.with(its ->
+                                                    its.needs =
+                                                            its.needs.with(pod.needs().mounts()))
+                                            : next)
+                            .filter(next -> objectToLeftData(stops.view, pod, next, objections))
+                            .isPresent();
         }
+        return leaves;
     }
 
     /**
@@ -151,8 +161,11 @@ record UpdateStops(
         return inTurn.allowed();
     }
 
-    /** Objects to each disk that only the new template takes from a pod. */
-    static void objectToLeftData(
+    /**
+     * Objects to each disk that only the new template takes from a pod, and returns whether there
+     * is one.
+     */
+    static boolean objectToLeftData(
             ClusterView view, PodState pod, PodState next, PlanObjections objections) {
         List<DataLoss> left = new ArrayList<>(DataLoss.of(view, pod, new DataStep.Update(next)));
         left.removeAll(DataLoss.of(view, pod, new DataStep.Stop()));
@@ -161,6 +174,7 @@ record UpdateStops(
                         "%s would no longer have its data in %s".formatted(pod.key(), data.place()),
                         ToDo.of(
                                 "keep that volume mounted, or copy its data to the new volume first. Do not let a GitOps tool prune it meanwhile")));
+        return !left.isEmpty();
     }
 
     /** Objects to the first stop that is not safe, and returns whether there is none. */
