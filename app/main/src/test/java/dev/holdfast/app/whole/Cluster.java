@@ -115,7 +115,11 @@ final class Cluster {
                                     head,
                                     places.length,
                                     workload.labels,
-                                    spec(workload, List.of()),
+                                    spec(workload, List.of())
+                                            + (workload.pinned && places.length == 1
+                                                    ? ", nodeSelector: {kubernetes.io/hostname: %s}"
+                                                            .formatted(where)
+                                                    : ""),
                                     workload.claim
                                             ? "{metadata: {name: data}, spec: {storageClassName: usual}}"
                                             : ""));
