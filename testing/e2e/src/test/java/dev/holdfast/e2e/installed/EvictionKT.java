@@ -198,9 +198,9 @@ final class EvictionKT {
     void theLastCopyOfDataThatGoesWithItsPodStays() {
         String namespace =
                 holdfast.namespaceWithRole(
-                        "replication: {factor: 2}, quorum: {read: One, write: One}, survive: [{lose: {zone: 1}}]");
+                        "replication: {factor: 3}, survive: [{lose: {zone: 1}}]");
         Namespaced in = cluster.in(namespace);
-        for (String member : List.of("db-0", "db-1")) {
+        for (String member : List.of("db-0", "db-1", "db-2")) {
             in.apply(
                     """
                     apiVersion: v1
@@ -212,10 +212,11 @@ final class EvictionKT {
                     """
                             .formatted(member));
         }
-        in.awaitServing(2);
+        in.awaitServing(3);
         holdfast.tryEviction(namespace, "db-0").orThrow();
 
         in.deletePod("db-1");
+        in.deletePod("db-2");
 
         assertThat(holdfast.tryEviction(namespace, "db-0").errors()).contains("HF4009");
     }
