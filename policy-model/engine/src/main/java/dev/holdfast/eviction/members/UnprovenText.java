@@ -109,11 +109,16 @@ record UnprovenText(GroupState state, LostDisk disk, DataStep step) {
                 ReasonCode.LAST_COPY,
                 "%s may have %s. %s".formatted(owners, String.join("; and ", risks), whyNoReport()),
                 step.isDeliberate()
-                        ? List.of(trust(check))
+                        ? List.of(waitOrTrust(check))
                         : new LossAdvice(state).ofUnproven(disk, step, check));
     }
 
-    private Remedy trust(String check) {
+    /** Nobody can check who has the newest writes during an election, and that soon ends. */
+    private Remedy waitOrTrust(String check) {
+        if (reports().stream().anyMatch(ReportState::lacksLeader)) {
+            return new Remedy.InWords(
+                    "wait until the database has elected a leader. If you write its report yourself, set leader: true on that member");
+        }
         return new RiskRemedy.TrustDatabase(
                 state.context().policy().policy().key(),
                 check,
