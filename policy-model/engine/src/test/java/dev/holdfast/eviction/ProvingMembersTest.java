@@ -184,6 +184,15 @@ final class ProvingMembersTest extends SixNodes {
     }
 
     @Test
+    void duringAnElectionTheAdviceIsToWaitAndNotToTrust() {
+        reportStandbys("PostgreSQL", "current: true", "current: true");
+
+        assertThat(replace().reasons().stream().flatMap(reason -> reason.fixes().stream()))
+                .anyMatch(fix -> fix.startsWith("wait until the database has elected a leader"))
+                .noneMatch(fix -> fix.contains("--trust"));
+    }
+
+    @Test
     void readyMembersWithOldVolumesAreNamed() {
         assertProvenBy("ns/db-1", "ns/db-2");
         assertThat(clearance())
