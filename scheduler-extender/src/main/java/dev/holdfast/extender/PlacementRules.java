@@ -1,6 +1,6 @@
 package dev.holdfast.extender;
 
-import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.GuardedRoles;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.placement.WorkLimit;
@@ -27,6 +27,6 @@ public interface PlacementRules {
 
     /** Whether the victims' databases can spare all of these pods at once. */
     default boolean mayPreempt(ClusterView view, List<PodState> victims, Instant now) {
-        return Eviction.mayPreempt(view, victims, now);
+        return GuardedRoles.mayPreempt(view, victims, now);
     }
 }

@@ -2,7 +2,7 @@ package dev.holdfast.extender;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.GuardedRoles;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -26,7 +26,7 @@ final class RecentVictimsTest {
 
     private boolean mayDieFor(PodState preemptor, String pod) {
         ClusterView view = recent.without(cluster.view(), preemptor);
-        return Eviction.mayPreempt(view, List.of(cluster.pod(pod)), now);
+        return GuardedRoles.mayPreempt(view, List.of(cluster.pod(pod)), now);
     }
 
     @Test

@@ -1,6 +1,6 @@
 package dev.holdfast.guard;
 
-import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.GuardedRoles;
 import dev.holdfast.guard.CurrentState.CurrentClaim;
 import dev.holdfast.guard.CurrentState.CurrentPod;
 import dev.holdfast.placement.NodeFilter;
@@ -118,7 +118,7 @@ final class BindingDecisions implements GuardTurn.Judge {
             return new Verdict.NotAsked();
         }
         PodState pod = found.pod();
-        if (!GuardCall.keys(Eviction.enforcing(latest.view(), pod)).equals(call.key())) {
+        if (!GuardCall.keys(GuardedRoles.enforcing(latest.view(), pod)).equals(call.key())) {
             return new Verdict.Busy();
         }
         Optional<Reason> refusal =

@@ -4,7 +4,7 @@ import dev.holdfast.autoscaling.Descheduling;
 import dev.holdfast.autoscaling.NodeRemoval;
 import dev.holdfast.autoscaling.RoomBesideCopies;
 import dev.holdfast.eviction.Exemption;
-import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.GuardedRoles;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.replica.PodLocality;
 import dev.holdfast.view.ClusterView;
@@ -36,7 +36,7 @@ public record ControllerEvictions(
         Schedulers current = schedulers.get();
         boolean mayRefuse =
                 refuseDescheduling
-                        || !Eviction.enforcing(view, pod).isEmpty()
+                        || !GuardedRoles.enforcing(view, pod).isEmpty()
                         || PodLocality.isRequired(view, pod);
         if (!mayRefuse || isFreeToGo(pod) || !current.wouldAskNowAbout(pod)) {
             return Optional.empty();
@@ -58,7 +58,7 @@ public record ControllerEvictions(
     public Optional<Reason> againstAutoscaler(ClusterView view, PodState pod) throws IOException {
         @Nullable NodeState node =
                 pod.node().map(view::node).filter(NodeState::isDrainedByAutoscaler).orElse(null);
-        if (node == null || isFreeToGo(pod) || Eviction.enforcing(view, pod).isEmpty()) {
+        if (node == null || isFreeToGo(pod) || GuardedRoles.enforcing(view, pod).isEmpty()) {
             return Optional.empty();
         }
         @Nullable RoomBesideCopies room = RoomBesideCopies.of(view, pod).orElse(null);

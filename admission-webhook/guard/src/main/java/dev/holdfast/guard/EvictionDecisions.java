@@ -5,7 +5,7 @@ import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.eviction.NodeLeases;
 import dev.holdfast.eviction.SilentNodes;
-import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.GuardedRoles;
 import dev.holdfast.eviction.scaledown.Departure;
 import dev.holdfast.eviction.storage.StoppedCopies;
 import dev.holdfast.eviction.storage.StorageDrain;
@@ -272,7 +272,7 @@ final class EvictionDecisions implements GuardTurn.Judge {
         ClusterView view = withoutStorage(own, storageDown).apply(new Change.PodPut(found.pod()));
         Function<ClusterView, EvictionAnswer> ask =
                 state ->
-                        Eviction.ofEnforcedRoles(
+                        GuardedRoles.ofEnforcedRoles(
                                 state,
                                 latest.policies(),
                                 roles -> ask(leave.departure(), roles, found));

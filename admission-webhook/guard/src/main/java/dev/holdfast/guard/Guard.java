@@ -3,7 +3,7 @@ package dev.holdfast.guard;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.holdfast.eviction.EvictionAnswer;
-import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.GuardedRoles;
 import dev.holdfast.eviction.scaledown.Departure;
 import dev.holdfast.eviction.scaledown.Parking;
 import dev.holdfast.eviction.storage.StorageDrain;
@@ -114,7 +114,7 @@ public final class Guard {
         if (pod == null || view.policiesOf(pod).isEmpty()) {
             return completedFuture(new Verdict.NotAsked());
         }
-        List<PolicyMembers> policies = Eviction.enforcing(view, pod);
+        List<PolicyMembers> policies = GuardedRoles.enforcing(view, pod);
         return policies.isEmpty()
                 ? completedFuture(new Verdict.Allowed(pod, "", List.of()))
                 : queues.add(
@@ -345,7 +345,7 @@ public final class Guard {
         Map<String, PolicyMembers> policies = new TreeMap<>();
         Consumer<PodState> add =
                 member ->
-                        Eviction.enforcing(view, member)
+                        GuardedRoles.enforcing(view, member)
                                 .forEach(policy -> policies.put(policy.policy().key(), policy));
         add.accept(pod);
         if (!policies.isEmpty()) {

@@ -3,7 +3,7 @@ package dev.holdfast.guard;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionCaller;
 import dev.holdfast.eviction.Exemption;
-import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.GuardedRoles;
 import dev.holdfast.eviction.scaledown.ScaleDown;
 import dev.holdfast.guard.CurrentState.CurrentPod;
 import dev.holdfast.guard.MemberOwners.Owner;
@@ -50,7 +50,7 @@ public final class ScaleDowns {
             throws IOException {
         @Nullable StatefulSetState seen = view.owner(namespace, name);
         if (seen == null
-                || Eviction.enforcing(view, seen.pod(0)).stream().anyMatch(view::awaitsFacts)) {
+                || GuardedRoles.enforcing(view, seen.pod(0)).stream().anyMatch(view::awaitsFacts)) {
             return new Verdict.Refused(
                     List.of(
                             Reason.of(
@@ -60,7 +60,7 @@ public final class ScaleDowns {
         }
         List<PodState> members =
                 ScaleDown.leaving(view, seen, 0).stream()
-                        .filter(pod -> !Eviction.enforcing(view, pod).isEmpty())
+                        .filter(pod -> !GuardedRoles.enforcing(view, pod).isEmpty())
                         .toList();
         Optional<Owner> owner =
                 members.isEmpty() ? Optional.empty() : owners.statefulSet(namespace, name);
@@ -80,14 +80,14 @@ public final class ScaleDowns {
             ClusterView view, ScaleDown.Request request, List<PodState> leaving, Instant now)
             throws IOException {
         LatestView read = new LatestView(current, view, List.of(), now, now);
-        List<PolicyMembers> policies = Eviction.enforcing(view, leaving.getFirst());
+        List<PolicyMembers> policies = GuardedRoles.enforcing(view, leaving.getFirst());
         for (PolicyMembers policy : policies) {
             read.readAll(policy);
             read.readReports(policy.members());
             read.refreshFacts(read.view(), policy.policy().key());
         }
         EvictionAnswer answer =
-                Eviction.ofEnforcedRoles(
+                GuardedRoles.ofEnforcedRoles(
                         read.view(), policies, roles -> ScaleDown.of(roles, request, leaving, now));
         Verdict verdict = new Verdict.Allowed(leaving.getFirst(), "", answer.warnings());
         if (!answer.allowed()) {

@@ -8,6 +8,7 @@ import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionCaller;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.eviction.scaledown.ScaleDown;
 import dev.holdfast.eviction.storage.StorageDrain;
 import dev.holdfast.eviction.volume.StorageNode;
@@ -154,7 +155,7 @@ class SameAnswersTest {
             for (PodState pod : view.pods("ns")) {
                 assertSame(
                         new SharedState(view).evict(view, pod.name(), 0),
-                        Eviction.ofDrain(view, pod, NOW),
+                        Eviction.of(view, pod, PodAction.EVICT, NOW),
                         "seed " + seed + ", " + pod.name());
             }
         }

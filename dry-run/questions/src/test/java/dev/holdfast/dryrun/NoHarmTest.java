@@ -10,6 +10,8 @@ import dev.holdfast.dryrun.waves.WaveOptions;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.ControlPlane;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.GuardedRoles;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.eviction.scaledown.ScaleDown;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.presets.testkit.ProtectedNamespace;
@@ -43,10 +45,10 @@ final class NoHarmTest {
     /** What the guard answers. */
     private EvictionAnswer evict(String pod) {
         db.keep();
-        return Eviction.ofEnforcedRoles(
+        return GuardedRoles.ofEnforcedRoles(
                 cluster.view(),
                 cluster.view().policies("db"),
-                view -> Eviction.of(view, cluster.pod(pod), NOW));
+                view -> Eviction.of(view, cluster.pod(pod), PodAction.MOVE, NOW));
     }
 
     private List<String> commands() throws Unanswerable {

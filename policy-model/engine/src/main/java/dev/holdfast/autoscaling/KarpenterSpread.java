@@ -1,6 +1,6 @@
 package dev.holdfast.autoscaling;
 
-import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.GuardedRoles;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.ClusterView;
@@ -32,7 +32,7 @@ public final class KarpenterSpread {
         if (UsableNodes.volumesFixNode(view, pod)) {
             return false;
         }
-        return Eviction.enforcing(view, pod).stream()
+        return GuardedRoles.enforcing(view, pod).stream()
                 .anyMatch(policy ->
                         policy.rolesOf(pod).stream()
                                 .map(role -> policy.roles().get(role).role())

@@ -4,6 +4,7 @@ import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.DrainedPods;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.eviction.members.MemberDisks;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.fit.Successor;
 import dev.holdfast.move.StayReason.Cause;
 import dev.holdfast.placement.Placement;
@@ -203,7 +204,7 @@ public final class Moves {
     }
 
     private MoveAnswer evicted(PodState pod, NodeState from, List<NodeState> wanted) {
-        EvictionAnswer eviction = Eviction.of(view, pod, now);
+        EvictionAnswer eviction = Eviction.of(view, pod, PodAction.MOVE, now);
         if (!eviction.outages().isEmpty()) {
             return stay(pod, Cause.OUTAGE, wanted);
         }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Successor;
 import dev.holdfast.policy.DataLocality;
@@ -93,7 +94,8 @@ public sealed interface WayHome {
                                 .isPresent())
                 .filter(other ->
                         stays(view, other).isEmpty()
-                                && Eviction.together(view, List.of(pod, other), now).result()
+                                && Eviction.of(view, List.of(pod, other), PodAction.STOP, now)
+                                                .result()
                                         != EvictionResult.REFUSED
                                 && goesHomeWith(view, pod, other, now)
                                 && goesHomeWith(view, other, pod, now))

@@ -5,6 +5,8 @@ import static dev.holdfast.testkit.Answers.evict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.GuardedRoles;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
@@ -127,8 +129,11 @@ final class EvictionTest extends SixNodes {
 
         assertThat(
                         reasons(
-                                Eviction.together(
-                                        cluster.view(), List.of(cluster.pod("db-0"), other), NOW)))
+                                Eviction.of(
+                                        cluster.view(),
+                                        List.of(cluster.pod("db-0"), other),
+                                        PodAction.STOP,
+                                        NOW)))
                 .containsExactly("HF4004: no policy covers other/db-1");
     }
 
@@ -207,7 +212,7 @@ final class EvictionTest extends SixNodes {
     }
 
     private static boolean mayPreempt(SmallCluster cluster, String... victims) {
-        return Eviction.mayPreempt(
+        return GuardedRoles.mayPreempt(
                 cluster.view(), List.of(victims).stream().map(cluster::pod).toList(), NOW);
     }
 

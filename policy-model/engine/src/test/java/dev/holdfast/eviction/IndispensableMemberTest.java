@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
@@ -69,7 +70,8 @@ final class IndispensableMemberTest extends SixNodes {
         SmallCluster cluster =
                 cluster("replication: {factor: 1}").db("db-0@a1").local("db-0", "a1");
 
-        EvictionAnswer restart = Eviction.restart(cluster.view(), cluster.pod("db-0"), NOW);
+        EvictionAnswer restart =
+                Eviction.of(cluster.view(), cluster.pod("db-0"), PodAction.RESTART, NOW);
 
         assertThat(restart.allowed()).isTrue();
         assertThat(restart.warnings()).containsExactly("ns/p (db) is down until db-0 runs");

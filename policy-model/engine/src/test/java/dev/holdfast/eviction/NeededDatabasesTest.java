@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.eviction.members.DataStep;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.eviction.members.Rebuild;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.reason.Reason;
@@ -78,7 +79,7 @@ final class NeededDatabasesTest {
     }
 
     private EvictionAnswer evict(String pod) {
-        return Eviction.of(cluster.view(), cluster.pod(pod), NOW);
+        return Eviction.of(cluster.view(), cluster.pod(pod), PodAction.MOVE, NOW);
     }
 
     @Test
@@ -103,7 +104,10 @@ final class NeededDatabasesTest {
     void aRestartAndAGuessedNeedDoNotAskAboutTheNode() {
         down(5, "k-0");
 
-        assertThat(Eviction.restart(cluster.view(), cluster.pod("db-2"), NOW).allowed()).isTrue();
+        assertThat(
+                        Eviction.of(cluster.view(), cluster.pod("db-2"), PodAction.RESTART, NOW)
+                                .allowed())
+                .isTrue();
         needs(false);
         assertThat(evict("db-2").allowed()).isTrue();
     }

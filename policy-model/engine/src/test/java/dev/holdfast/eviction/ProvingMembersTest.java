@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.eviction.members.DataStep;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.eviction.members.Rebuild;
 import dev.holdfast.eviction.storage.JointDrain;
 import dev.holdfast.eviction.storage.ReplacedCopy;
@@ -163,7 +164,8 @@ final class ProvingMembersTest extends SixNodes {
         reportStandbys(database, "current: false, silent: true, electable: false", standby);
 
         assertRefused("names no running leader of all");
-        assertThat(Eviction.of(cluster.view(), cluster.pod("db-0"), NOW).allowed()).isTrue();
+        assertThat(Eviction.of(cluster.view(), cluster.pod("db-0"), PodAction.MOVE, NOW).allowed())
+                .isTrue();
     }
 
     @Test
@@ -180,7 +182,8 @@ final class ProvingMembersTest extends SixNodes {
         reportStandbys("PostgreSQL", "current: true", "current: true");
 
         assertRefused("names no running leader of all");
-        assertThat(Eviction.of(cluster.view(), cluster.pod("db-0"), NOW).allowed()).isTrue();
+        assertThat(Eviction.of(cluster.view(), cluster.pod("db-0"), PodAction.MOVE, NOW).allowed())
+                .isTrue();
     }
 
     @Test

@@ -4,6 +4,7 @@ import static dev.holdfast.testkit.Answers.NOW;
 import static dev.holdfast.testkit.Answers.evict;
 
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.testkit.SmallCluster;
 import java.util.List;
@@ -25,7 +26,7 @@ abstract class SixNodes {
     }
 
     static EvictionAnswer restart(SmallCluster cluster, String pod) {
-        return Eviction.restart(cluster.view(), cluster.pod(pod), NOW);
+        return Eviction.of(cluster.view(), cluster.pod(pod), PodAction.RESTART, NOW);
     }
 
     static String refusal(SmallCluster cluster, String pod) {

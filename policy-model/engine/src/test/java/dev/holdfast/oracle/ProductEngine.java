@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.eviction.storage.StorageDrain;
 import dev.holdfast.eviction.volume.StorageNode;
 import dev.holdfast.placement.Placement;
@@ -115,7 +116,7 @@ final class ProductEngine implements Engine {
     @Override
     public boolean mayBeEvicted(World world, String pod) {
         ClusterView view = view(world);
-        return Eviction.of(view, pod(view, world, pod), SOON).allowed();
+        return Eviction.of(view, pod(view, world, pod), PodAction.MOVE, SOON).allowed();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.holdfast.testkit;
 
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.PolicyStatus.Result;
@@ -88,7 +89,8 @@ public final class Answers {
 
     /** Whether pods may be evicted together at some time. */
     public static EvictionAnswer evict(SmallCluster cluster, Instant now, String... pods) {
-        return Eviction.together(cluster.view(), Stream.of(pods).map(cluster::pod).toList(), now);
+        return Eviction.of(
+                cluster.view(), Stream.of(pods).map(cluster::pod).toList(), PodAction.STOP, now);
     }
 
     /** The scores by the id of a node, if all nodes are offered. */

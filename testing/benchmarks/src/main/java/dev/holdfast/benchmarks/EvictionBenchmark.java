@@ -2,6 +2,7 @@ package dev.holdfast.benchmarks;
 
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -73,6 +74,6 @@ public class EvictionBenchmark {
 
     @Benchmark
     public EvictionAnswer evict() {
-        return Eviction.ofDrain(view, pod, Instant.EPOCH);
+        return Eviction.of(view, pod, PodAction.EVICT, Instant.EPOCH);
     }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.benchmarks;
 
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.report.DataReport;
 import dev.holdfast.report.ReportDocument;
 import dev.holdfast.reporters.ask.GroupObservation;
@@ -134,6 +135,6 @@ public class ReportBenchmark {
 
     @Benchmark
     public EvictionAnswer evict() {
-        return Eviction.ofDrain(view, pod, NOW);
+        return Eviction.of(view, pod, PodAction.EVICT, NOW);
     }
 }

@@ -3,6 +3,7 @@ package dev.holdfast.app.laws;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.reason.ReasonCode;
@@ -104,7 +105,8 @@ public enum Bystander {
         Map<String, String> verdicts = new TreeMap<>();
         for (PodState given : pods) {
             PodState pod = requireNonNull(view.pod(given.namespace(), given.name()));
-            List<Object> said = new ArrayList<>(List.of(Eviction.ofDrain(view, pod, now).result()));
+            List<Object> said =
+                    new ArrayList<>(List.of(Eviction.of(view, pod, PodAction.EVICT, now).result()));
             for (PolicyMembers policy : view.policiesOf(pod)) {
                 said.add(policy.enforces(pod));
                 policy.rolesOf(pod)

@@ -7,6 +7,8 @@ import dev.holdfast.app.Run;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.DataStep;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.GuardedRoles;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.eviction.scaledown.Departure;
 import dev.holdfast.move.Moves;
 import dev.holdfast.view.ClusterView;
@@ -123,11 +125,11 @@ enum DataPath {
                     case GUARD_RESTART -> new Departure.Restarted().ask(view, pod, now);
                     case GUARD_RECREATE -> new Departure.Recreated("new").ask(view, pod, now);
                     case GUARD_PARKING -> new Departure.Parked(List.of()).ask(view, pod, now);
-                    default -> Eviction.together(view, List.of(pod), now);
+                    default -> Eviction.of(view, List.of(pod), PodAction.STOP, now);
                 };
         return cell(
                 this == PREEMPTION
-                        ? Eviction.mayPreempt(view, List.of(pod), now)
+                        ? GuardedRoles.mayPreempt(view, List.of(pod), now)
                         : answer.allowed(),
                 answer.reasons().toString());
     }

@@ -31,6 +31,7 @@ import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.eviction.volume.StorageNode;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.guard.Guard;
@@ -475,6 +476,7 @@ final class OneAnswerTest {
                                         != Eviction.of(
                                                         cluster.plainView(),
                                                         requireNonNull(seen.pod("ns", pod)),
+                                                        PodAction.MOVE,
                                                         NOW)
                                                 .allowed();
                     }
@@ -517,7 +519,11 @@ final class OneAnswerTest {
                         if (!questions.evict(pod).answer().allowed()) {
                             assertThat(moves).as(name).isFalse();
                         }
-                        if (!Eviction.together(questions.databases().view(), List.of(member), NOW)
+                        if (!Eviction.of(
+                                        questions.databases().view(),
+                                        List.of(member),
+                                        PodAction.STOP,
+                                        NOW)
                                 .allowed()) {
                             assertThat(questions.park(pod))
                                     .as(name)

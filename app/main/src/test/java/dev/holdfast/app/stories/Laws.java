@@ -11,6 +11,8 @@ import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.dryrun.why.WhyText;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.GuardedRoles;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.guard.CurrentState;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.Verdict;
@@ -48,7 +50,7 @@ record Laws(World world, Random random) {
         seenFirst();
         world.storage.ifPresent(disks -> new StoragePromises(world, disks).withoutPolicies());
         for (PodState pod : world.pods()) {
-            if (pod.ready() && !Eviction.enforcing(world.view(), pod).isEmpty()) {
+            if (pod.ready() && !GuardedRoles.enforcing(world.view(), pod).isEmpty()) {
                 failedRead(pod);
                 commands(pod);
                 restart(pod);
@@ -178,7 +180,7 @@ record Laws(World world, Random random) {
     }
 
     private void commands(PodState pod) throws Unanswerable {
-        if (Eviction.ofDrain(world.view(), pod, world.now()).allowed()) {
+        if (Eviction.of(world.view(), pod, PodAction.EVICT, world.now()).allowed()) {
             return;
         }
         String node = pod.node().orElseThrow();
@@ -275,7 +277,7 @@ record Laws(World world, Random random) {
     private void restart(PodState pod) {
         if (world.isOnlyPrimary(pod)
                 && world.pods().size() > 1
-                && Eviction.restart(world.view(), pod, world.now()).allowed()) {
+                && Eviction.of(world.view(), pod, PodAction.RESTART, world.now()).allowed()) {
             ClusterView broken = world.view();
             for (PodState other : world.pods()) {
                 broken =
@@ -283,7 +285,7 @@ record Laws(World world, Random random) {
                                 new Change.PodPut(
                                         other.with(its -> its.ready = other.equals(pod))));
             }
-            EvictionAnswer answer = Eviction.restart(broken, pod, world.now());
+            EvictionAnswer answer = Eviction.of(broken, pod, PodAction.RESTART, world.now());
             world.check(
                     answer.allowed(),
                     Harm.Promise.PRIMARY_RESTARTS,

@@ -18,7 +18,7 @@ import dev.holdfast.dryrun.waves.DrainPlan;
 import dev.holdfast.dryrun.waves.WaveOptions;
 import dev.holdfast.dryrun.waves.Waves;
 import dev.holdfast.eviction.EvictionCaller;
-import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.GuardedRoles;
 import dev.holdfast.guard.Restarts;
 import dev.holdfast.guard.ScaleDowns;
 import dev.holdfast.guard.Verdict;
@@ -370,7 +370,7 @@ final class Life {
     }
 
     private boolean evict(PodState pod) throws IOException {
-        if (Eviction.enforcing(world.view(), pod).isEmpty()) {
+        if (GuardedRoles.enforcing(world.view(), pod).isEmpty()) {
             // A warning reads no ledger, so it knows only what Longhorn has said.
             world.storage.ifPresent(ReplicatedDisks::reconcile);
         }

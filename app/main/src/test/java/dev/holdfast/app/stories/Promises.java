@@ -16,6 +16,8 @@ import dev.holdfast.app.stories.Count.Failure;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.GuardedRoles;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.guard.Verdict;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Role;
@@ -169,7 +171,7 @@ record Promises(World world) {
                             .anyMatch(policy ->
                                     policy.policy().spec().roles().stream()
                                             .anyMatch(Role::onlyWarns))
-                    || Eviction.enforcing(world.view(), pod).isEmpty()) {
+                    || GuardedRoles.enforcing(world.view(), pod).isEmpty()) {
                 continue;
             }
             Verdict verdict =
@@ -177,9 +179,10 @@ record Promises(World world) {
             List<Reason> guard =
                     verdict instanceof Verdict.Refused refused ? refused.reasons() : List.of();
             List<Reason> check =
-                    Eviction.ofDrain(
+                    Eviction.of(
                                     asked,
                                     requireNonNull(asked.pod(NAMESPACE, pod.name())),
+                                    PodAction.EVICT,
                                     world.now())
                             .reasons();
             // Only the guard knows of a storage node that was drained a moment ago.
@@ -309,7 +312,9 @@ record Promises(World world) {
                                 .map(Survival.GoalReport::result)
                                 .toList());
             }
-            world.pods().forEach(pod -> all.add(Eviction.of(view, pod, world.now()).result()));
+            world.pods()
+                    .forEach(pod ->
+                            all.add(Eviction.of(view, pod, PodAction.MOVE, world.now()).result()));
             all.add(policy.policy().spec());
         }
         return all;

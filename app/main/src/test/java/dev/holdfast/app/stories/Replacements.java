@@ -7,7 +7,7 @@ import dev.holdfast.app.stories.Harm.Promise;
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
-import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.GuardedRoles;
 import dev.holdfast.move.check.MoveDecision;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
@@ -29,7 +29,7 @@ record Replacements(World world) {
                 PodState pod = world.view().pod(NAMESPACE, set.pod(i).name());
                 if (pod != null
                         && world.scheduler.disk(pod).isPresent()
-                        && !Eviction.enforcing(world.view(), pod).isEmpty()) {
+                        && !GuardedRoles.enforcing(world.view(), pod).isEmpty()) {
                     compare(questions, pod, nodesOf(set.pod(i)));
                 }
                 // Behind this pod the StatefulSet would recreate none.

@@ -7,6 +7,7 @@ import dev.holdfast.controller.move.MovingLeader;
 import dev.holdfast.controller.status.MoveNotes;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.guard.Verdict;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.status.Survival;
@@ -137,7 +138,7 @@ final class ReturnToSafety {
                 excused || hasRacks || world.storage.isPresent()
                         ? List.<PodState>of()
                         : policy.members()) {
-            EvictionAnswer eviction = Eviction.of(world.view(), pod, world.now());
+            EvictionAnswer eviction = Eviction.of(world.view(), pod, PodAction.MOVE, world.now());
             for (NodeState node : world.scheduler.usable(pod)) {
                 world.check(
                         !eviction.allowed()

@@ -6,7 +6,7 @@ import dev.holdfast.app.stories.Count.Failure;
 import dev.holdfast.app.stories.Harm.Promise;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
-import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.GuardedRoles;
 import dev.holdfast.fit.Successor;
 import dev.holdfast.placement.NodeFilter;
 import dev.holdfast.placement.Placement;
@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 /** Checks what Holdfast allows against the disks that really have the last write. */
 record StoragePromises(World world, ReplicatedDisks disks) {
     void beforeBinding(PodState pod, NodeState node) {
-        if (Eviction.enforcing(world.view(), pod).isEmpty()) {
+        if (GuardedRoles.enforcing(world.view(), pod).isEmpty()) {
             return;
         }
         if (world.view().node(ReplicatedDisks.BARE) != null) {

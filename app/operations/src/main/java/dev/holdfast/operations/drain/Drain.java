@@ -3,7 +3,7 @@ package dev.holdfast.operations.drain;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.waves.StatelessWorkloads;
 import dev.holdfast.eviction.members.DrainedPods;
-import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.GuardedRoles;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.operations.drain.DrainOptions.Flag;
@@ -305,7 +305,7 @@ final class Drain {
                             .filter(pod ->
                                     wait
                                             && !DrainedPods.staysOnNode(pod)
-                                            && !Eviction.enforcing(view, pod).isEmpty())
+                                            && !GuardedRoles.enforcing(view, pod).isEmpty())
                             .map(PodState::key)
                             .sorted()
                             .toList());

@@ -2,6 +2,7 @@ package dev.holdfast.operations.drain;
 
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.move.Moves;
 import dev.holdfast.move.check.MoveCheck;
@@ -128,7 +129,7 @@ record LeftPods(Questions state, Instant since) {
         boolean restartHelps =
                 Moves.isMadeAnew(pod)
                         && !pod.claims().isEmpty()
-                        && Eviction.of(view, pod, view.time()).losses().isEmpty()
+                        && Eviction.of(view, pod, PodAction.MOVE, view.time()).losses().isEmpty()
                         && places.bestPossible(node -> room.takes(pod, node)).stream()
                                 .noneMatch(node -> taken.contains(node.name()));
         return Optional.of(

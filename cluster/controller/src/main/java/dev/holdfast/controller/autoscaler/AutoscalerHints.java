@@ -4,7 +4,7 @@ import dev.holdfast.autoscaling.KarpenterSpread;
 import dev.holdfast.autoscaling.RoomBesideCopies;
 import dev.holdfast.controller.Reconciler;
 import dev.holdfast.controller.room.ApiServerPods;
-import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.GuardedRoles;
 import dev.holdfast.guard.PodsByNode;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.AutoscalerHint;
@@ -226,7 +226,7 @@ public final class AutoscalerHints extends Reconciler {
 
     private boolean mayBeMarked(ClusterView view, PodState pod) {
         return enabled
-                && (!Eviction.enforcing(view, pod).isEmpty()
+                && (!GuardedRoles.enforcing(view, pod).isEmpty()
                         || RoomBesideCopies.needsCopy(view, pod));
     }
 
@@ -282,7 +282,7 @@ public final class AutoscalerHints extends Reconciler {
         if (key.endsWith(UNGUARDED)) {
             view.pods(namespaceOf(key)).stream()
                     .filter(pod ->
-                            Eviction.enforcing(view, pod).isEmpty()
+                            GuardedRoles.enforcing(view, pod).isEmpty()
                                     && RoomBesideCopies.needsCopy(view, pod))
                     .forEach(pod -> names.add(pod.name()));
         } else {

@@ -6,7 +6,10 @@ import dev.holdfast.autoscaling.RoomBesideCopies;
 import dev.holdfast.controller.report.PolicyReports;
 import dev.holdfast.eviction.Exemption;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.GuardedRoles;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.guard.PodsByNode;
+import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.AutoscalerHint;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
@@ -67,7 +70,7 @@ enum HintNeed {
             Instant now)
             throws IOException {
         @Nullable NodeState node = pod.node().map(view::node).orElse(null);
-        boolean guarded = !Eviction.enforcing(view, pod).isEmpty();
+        boolean guarded = !GuardedRoles.enforcing(view, pod).isEmpty();
         // Karpenter does not try to evict a marked pod, and waits for it. So on a node that it has
         // chosen, the guard alone decides, and says why.
         if (!pod.ready()
@@ -82,8 +85,8 @@ enum HintNeed {
         if (room != null && room.objection(pods.onEach(room.nodesToList())).isPresent()) {
             return NEEDED;
         }
-        if (guarded && !Eviction.of(view, pod, now).allowed()) {
-            return Eviction.mayMoveToNewNode(view, pod, node, now) ? UNTIL_NEW_NODE : NEEDED;
+        if (guarded && !Eviction.of(view, pod, PodAction.MOVE, now).allowed()) {
+            return mayMoveToNewNode(view, pod, node, now) ? UNTIL_NEW_NODE : NEEDED;
         }
         @Nullable NodeRemoval removal = NodeRemoval.of(view, pod, now).orElse(null);
         if (removal == null
@@ -94,6 +97,21 @@ enum HintNeed {
         return KarpenterSpread.isLackedBy(view, pod) && !hasDrifted.test(node)
                 ? NEEDED
                 : UNTIL_NEW_NODE;
+    }
+
+    /** Whether a pod could be evicted if an autoscaler first added a node like its own. */
+    private static boolean mayMoveToNewNode(
+            ClusterView view, PodState pod, NodeState node, Instant now) {
+        // No real node has a space in its name.
+        String name = "new " + node.name();
+        return !UsableNodes.volumesFixNode(view, pod)
+                && Eviction.of(
+                                view.withNodes(
+                                        List.of(NodeState.ready(name, node.labelsFor(name)))),
+                                pod,
+                                PodAction.MOVE,
+                                now)
+                        .allowed();
     }
 
     private static Optional<Instant> exemptUntil(PodState pod, Instant now) {

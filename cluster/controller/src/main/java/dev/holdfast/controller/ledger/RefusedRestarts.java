@@ -1,6 +1,7 @@
 package dev.holdfast.controller.ledger;
 
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.Refusal;
 import dev.holdfast.guard.Verdict;
@@ -93,7 +94,7 @@ public final class RefusedRestarts implements AutoCloseable {
         if (pod == null) {
             return true;
         }
-        return Eviction.restart(view, pod, now).allowed()
+        return Eviction.of(view, pod, PodAction.RESTART, now).allowed()
                 && mayRestart(view, pod)
                 && wake(pod, now);
     }

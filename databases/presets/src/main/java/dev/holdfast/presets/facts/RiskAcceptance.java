@@ -1,7 +1,7 @@
 package dev.holdfast.presets.facts;
 
 import dev.holdfast.eviction.members.AcceptedPauses;
-import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.GuardedRoles;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.presets.format.PresetResources;
@@ -95,7 +95,7 @@ public final class RiskAcceptance {
             for (PodState pod : policy.members()) {
                 // The eviction webhook does not see a drain's options, so they accept a pause only
                 // for a pod that no enforced policy guards.
-                boolean unguarded = Eviction.enforcing(view, pod).isEmpty();
+                boolean unguarded = GuardedRoles.enforcing(view, pod).isEmpty();
                 if (consent.lossOf().contains(AcceptedPauses.nameForLoss(pod))) {
                     lossWithNode.add(pod.name());
                 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.report.DataReport;
 import dev.holdfast.report.Group;
@@ -97,7 +98,9 @@ final class ReportSummaryTest {
         for (int i = 0; i < pods.size(); i++) {
             String pod = pods.get(i).name();
             yes.add(Answers.evict(cluster, pod).allowed());
-            yes.add(Eviction.restart(cluster.view(), cluster.pod(pod), NOW).allowed());
+            yes.add(
+                    Eviction.of(cluster.view(), cluster.pod(pod), PodAction.RESTART, NOW)
+                            .allowed());
             yes.add(Answers.evict(cluster, pod, pods.get((i + 3) % pods.size()).name()).allowed());
         }
         return yes;

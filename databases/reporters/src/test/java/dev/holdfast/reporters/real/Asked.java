@@ -2,6 +2,7 @@ package dev.holdfast.reporters.real;
 
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.quorum.ReplicaGroup.Question;
@@ -73,7 +74,7 @@ public record Asked(Layout layout, ReportSpec report) {
         for (String other : recreated) {
             cluster.change(other, fields -> fields.uid = "recreated");
         }
-        return Eviction.together(cluster.view(), List.of(cluster.pod(pod)), now());
+        return Eviction.of(cluster.view(), List.of(cluster.pod(pod)), PodAction.STOP, now());
     }
 
     /** The same report about the same pods on other nodes. */
@@ -120,7 +121,7 @@ public record Asked(Layout layout, ReportSpec report) {
         if (going.isEmpty()) {
             return Optional.empty();
         }
-        EvictionAnswer answer = Eviction.together(cluster.view(), going, now());
+        EvictionAnswer answer = Eviction.of(cluster.view(), going, PodAction.STOP, now());
         return Optional.of(
                 switch (answer.result()) {
                     case ALLOWED -> answer.outages().isEmpty() ? Result.HOLD : Result.FAIL;

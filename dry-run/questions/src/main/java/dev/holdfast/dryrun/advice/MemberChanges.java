@@ -9,6 +9,7 @@ import dev.holdfast.eviction.members.DataLoss;
 import dev.holdfast.eviction.members.DataStep;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.eviction.members.MembersProof;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.eviction.members.ProvingMembers;
 import dev.holdfast.eviction.members.Rebuild;
 import dev.holdfast.eviction.scaledown.LeftClaims;
@@ -481,7 +482,7 @@ final class MemberChanges {
      * Returns whether the other members keep serving without this one, and so can fill it again.
      */
     private boolean mayGo(ClusterView view, PodState pod) {
-        EvictionAnswer answer = Eviction.of(view, pod, places.now());
+        EvictionAnswer answer = Eviction.of(view, pod, PodAction.MOVE, places.now());
         return answer.allowed() && answer.outages().isEmpty();
     }
 

@@ -5,6 +5,7 @@ import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.DataStep;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.eviction.members.Rebuild;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.move.Moves;
@@ -205,7 +206,7 @@ final class MoveAdvice {
      * warns. A policy that a preset assumes for this answer alone steers nothing.
      */
     private static boolean isLedByScores(AdviceTrial before, PodState pod, AdvicePlaces places) {
-        EvictionAnswer eviction = Eviction.of(before.view(), pod, places.now());
+        EvictionAnswer eviction = Eviction.of(before.view(), pod, PodAction.MOVE, places.now());
         return !before.policy().isEnforced()
                 && (!before.policy().policy().generated()
                         || before.policy().policy().generatedState().isPresent())

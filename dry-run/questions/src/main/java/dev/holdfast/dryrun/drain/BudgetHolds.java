@@ -7,6 +7,7 @@ import dev.holdfast.eviction.DisruptionBudget.Count;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.members.DrainedPods;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.facts.LiveMigration;
@@ -248,7 +249,7 @@ public final class BudgetHolds {
         // Without an enforced policy, only the budget keeps a drain from stopping the database.
         if (kind != Kind.UNREADY
                 && !members.isEmpty()
-                && !Eviction.inDrain(view, members, now).allowed()) {
+                && !Eviction.of(view, members, PodAction.DRAIN, now).allowed()) {
             return Optional.of(new BudgetRemedy.KeepBudget(budget.key()));
         }
         return Optional.of(budget)

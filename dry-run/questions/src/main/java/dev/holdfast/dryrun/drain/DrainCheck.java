@@ -4,7 +4,9 @@ import dev.holdfast.dryrun.lint.Lint;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.text.NodeNames;
 import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.Exemption;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.eviction.storage.StorageDrain;
 import dev.holdfast.eviction.volume.StorageNode;
 import dev.holdfast.policy.PolicyStatus;
@@ -15,6 +17,8 @@ import dev.holdfast.reason.ShellCommand;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.Unread;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -192,7 +196,7 @@ public record DrainCheck(
         DrainCheck check =
                 new DrainCheck(
                         new Subject(Kind.POD, pod.key()),
-                        Eviction.withExemption(view, pod, situation.now()),
+                        withExemption(view, pod, situation.now()),
                         Optional.empty(),
                         new BudgetHolds(situation, databases).of(List.of(pod)),
                         Stream.of(
@@ -204,6 +208,14 @@ public record DrainCheck(
                                 .toList(),
                         Lint.of(databases, pod));
         return new DrainEvidence(databases, situation.now()).of(check, List.of(pod), List.of());
+    }
+
+    /** Judges an eviction in a drain. The pod's {@link Exemption} overrules what was read. */
+    private static EvictionAnswer withExemption(ClusterView view, PodState pod, Instant now) {
+        EvictionAnswer answer = Eviction.of(view, pod, PodAction.EVICT, now);
+        return Exemption.holdsFor(pod, now) && Unread.about(view, pod).isEmpty()
+                ? Exemption.overruling(answer)
+                : answer;
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.holdfast.dryrun.drain;
 
 import dev.holdfast.dryrun.survive.UnknownWorkload;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.replica.DataVolume;
@@ -82,7 +83,8 @@ final class DrainEvidence {
             List<PodState> its =
                     pods.stream().filter(pod -> policies(List.of(pod)).contains(policy)).toList();
             Set<String> into =
-                    check.answer().allowed() || Eviction.together(view, its, now).allowed()
+                    check.answer().allowed()
+                                    || Eviction.of(view, its, PodAction.STOP, now).allowed()
                             ? asides
                             : wanted;
             databases.notes(policy).forEach(note -> into.add(policy + ": " + note));

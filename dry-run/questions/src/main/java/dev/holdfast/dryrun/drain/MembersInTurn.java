@@ -4,6 +4,7 @@ import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.DrainedPods;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.eviction.members.UnfilledMembers;
 import dev.holdfast.eviction.storage.NodeDrain;
 import dev.holdfast.eviction.storage.StorageDrain;
@@ -127,7 +128,7 @@ public record MembersInTurn(
             if (view.policiesOf(pods.getFirst()).stream()
                             .allMatch(policy ->
                                     DatabaseNeed.allOf(view, policy.policy().key()).isEmpty())
-                    && !Eviction.inDrain(view, pods, situation.now()).allowed()
+                    && !Eviction.of(view, pods, PodAction.DRAIN, situation.now()).allowed()
                     && next(view, pods, situation, refusals).isEmpty()) {
                 return Optional.of(new MembersInTurn(false, List.of(), refusals));
             }
@@ -157,16 +158,17 @@ public record MembersInTurn(
         // Those that are in the way come first, so that no other takes their room.
         Comparator<PodState> order =
                 Comparator.comparing(pod ->
-                        Eviction.together(
+                        Eviction.of(
                                         view,
                                         databases.getOrDefault(view.policiesOf(pod), List.of(pod)),
+                                        PodAction.STOP,
                                         now)
                                 .allowed());
         // A primary's budget opens only once its standby runs elsewhere.
         order = order.thenComparing(pod -> !situation.budgets().allow(view, List.of(pod)));
         for (PodState pod :
                 members.stream().filter(member -> comesBack(view, member)).sorted(order).toList()) {
-            EvictionAnswer answer = Eviction.of(view, pod, now);
+            EvictionAnswer answer = Eviction.of(view, pod, PodAction.MOVE, now);
             if (answer.allowed()) {
                 Optional<NodeState> to = nodeFor(view, pod, situation);
                 if (to.isPresent()) {
@@ -221,7 +223,7 @@ public record MembersInTurn(
             ClusterView view, List<PodState> rack, Situation situation) {
         if (!rack.stream().allMatch(member -> comesBack(view, member))
                 || !situation.budgets().allow(view, rack)
-                || !Eviction.together(view, rack, situation.now()).allowed()) {
+                || !Eviction.of(view, rack, PodAction.STOP, situation.now()).allowed()) {
             return Optional.empty();
         }
         ClusterView after = view;

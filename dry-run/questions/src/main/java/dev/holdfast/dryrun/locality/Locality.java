@@ -2,6 +2,7 @@ package dev.holdfast.dryrun.locality;
 
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.eviction.volume.VolumeRepair;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.discovery.Databases;
@@ -325,7 +326,9 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
                         .flatMap(policy ->
                                 Stream.ofNullable(databases.known().get(policy.policy().key())))
                         .anyMatch(database -> database.origin() != Databases.Origin.GENERAL);
-        return known && Eviction.together(view, both, now).result() == EvictionResult.REFUSED
+        return known
+                        && Eviction.of(view, both, PodAction.STOP, now).result()
+                                == EvictionResult.REFUSED
                 ? new WayHome.NoBetterNode(causes, Optional.empty())
                 : way;
     }

@@ -1,6 +1,6 @@
 package dev.holdfast.dryrun.plan;
 
-import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.GuardedRoles;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.ClusterView;
@@ -21,8 +21,8 @@ import java.util.function.Predicate;
 record StoredGuards(ClusterView before, ClusterView applied) implements Predicate<PodState> {
     @Override
     public boolean test(PodState pod) {
-        List<PolicyMembers> stored = Eviction.enforcing(before, pod);
-        return Eviction.enforcing(applied, pod).stream()
+        List<PolicyMembers> stored = GuardedRoles.enforcing(before, pod);
+        return GuardedRoles.enforcing(applied, pod).stream()
                 .filter(after ->
                         after.policy().generatedState().isEmpty()
                                 || !endsProtection(pod.namespace()))

@@ -6,6 +6,7 @@ import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.eviction.members.DataLoss;
 import dev.holdfast.eviction.members.DataStep;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.eviction.members.UnfilledMembers;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.discovery.Databases;
@@ -194,9 +195,12 @@ record UpdateStops(
                             1,
                             (view, now) ->
                                     update.pace().maxUnavailable() == 0
-                                            ? Eviction.ofData(
-                                                    view, List.of(pod), new DataStep.Stop(), now)
-                                            : Eviction.restart(view, pod, now));
+                                            ? Eviction.of(
+                                                    view,
+                                                    List.of(pod),
+                                                    new PodAction.OnlyData(new DataStep.Stop()),
+                                                    now)
+                                            : Eviction.of(view, pod, PodAction.RESTART, now));
             answer.warnings()
                     .forEach(warning -> objections.note("In the update, " + warning + "."));
             if (!answer.allowed()) {
@@ -234,7 +238,7 @@ record UpdateStops(
                 settled(
                         stops.view,
                         stops.members.size(),
-                        (view, now) -> Eviction.together(view, stops.members, now));
+                        (view, now) -> Eviction.of(view, stops.members, PodAction.STOP, now));
         answer.warnings().forEach(warning -> objections.note("In the update, " + warning + "."));
         if (!answer.allowed()) {
             objections.add(
@@ -336,7 +340,7 @@ record UpdateStops(
                     settled(
                             updates.getFirst().view,
                             members,
-                            (view, now) -> Eviction.together(view, stopped, now)))) {
+                            (view, now) -> Eviction.of(view, stopped, PodAction.STOP, now)))) {
                 return false;
             }
             if (!advance(chosen, updates)) {

@@ -2,7 +2,7 @@ package dev.holdfast.dryrun.waves;
 
 import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.eviction.DisruptionBudgets;
-import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.GuardedRoles;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.view.PodState;
 import java.util.List;
@@ -60,7 +60,8 @@ record SlowBudgets(Databases databases, DisruptionBudgets budgets, WaveSearch wi
                         .findFirst()
                         .orElseThrow();
         List<PodState> its = databases.view().pods(budget.namespace(), budget.selector());
-        return its.stream().allMatch(pod -> !Eviction.enforcing(databases.view(), pod).isEmpty())
+        return its.stream()
+                        .allMatch(pod -> !GuardedRoles.enforcing(databases.view(), pod).isEmpty())
                 ? its.stream()
                         .filter(budget::isOfOperator)
                         .flatMap(pod -> databases.operators().off(pod).stream())

@@ -12,7 +12,7 @@ import dev.holdfast.dryrun.waves.Waves.Blocked;
 import dev.holdfast.dryrun.waves.Waves.Wave;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.DrainedPods;
-import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.GuardedRoles;
 import dev.holdfast.eviction.members.UnfilledMembers;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.presets.discovery.Databases;
@@ -314,7 +314,7 @@ final class WavePlanner {
                         going.getOrDefault(node.zone(), 0L)
                                 .equals(openNodes.getOrDefault(node.zone(), 0L)))
                 .flatMap(node -> node.evicted().stream())
-                .filter(pod -> !Eviction.enforcing(view, pod).isEmpty() && !draft.needs(pod));
+                .filter(pod -> !GuardedRoles.enforcing(view, pod).isEmpty() && !draft.needs(pod));
     }
 
     /** By zone, how many of these nodes take pods. */

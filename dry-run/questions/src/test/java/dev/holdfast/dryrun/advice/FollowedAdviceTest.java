@@ -8,6 +8,7 @@ import dev.holdfast.dryrun.Examples;
 import dev.holdfast.dryrun.advice.AdviceStep.Action;
 import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.LabelSelector;
@@ -222,7 +223,11 @@ final class FollowedAdviceTest {
             case Move -> {
                 if (step.command().isPresent()) {
                     assertThat(
-                                    Eviction.of(cluster.view(), cluster.pod(step.subject()), NOW)
+                                    Eviction.of(
+                                                    cluster.view(),
+                                                    cluster.pod(step.subject()),
+                                                    PodAction.MOVE,
+                                                    NOW)
                                             .allowed())
                             .as(what)
                             .isTrue();

@@ -9,6 +9,7 @@ import dev.holdfast.dryrun.advice.Suggestion;
 import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.move.check.MoveCheck;
 import dev.holdfast.move.check.MoveDecision;
@@ -292,7 +293,7 @@ final class MoveCheckTest {
                                 .text())
                 .contains("holdfast move db/db-0");
         assertThat(
-                        Eviction.of(cluster.view(), cluster.pod("db-1"), NOW)
+                        Eviction.of(cluster.view(), cluster.pod("db-1"), PodAction.MOVE, NOW)
                                 .reasons()
                                 .getFirst()
                                 .fixes())

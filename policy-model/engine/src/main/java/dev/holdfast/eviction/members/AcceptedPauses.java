@@ -102,6 +102,6 @@ public final class AcceptedPauses {
                         .findFirst()
                         .orElseGet(pod::workload);
         return new RiskRemedy.AcceptPause(
-                pod.namespace(), pod.name(), object, !Eviction.enforcing(view, pod).isEmpty());
+                pod.namespace(), pod.name(), object, !GuardedRoles.enforcing(view, pod).isEmpty());
     }
 }

@@ -2,16 +2,12 @@ package dev.holdfast.eviction.members;
 
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionFindings;
-import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.eviction.Exemption;
 import dev.holdfast.eviction.UnknownRemedies;
+import dev.holdfast.eviction.members.PodAction.Plain;
 import dev.holdfast.fit.NodeFit;
-import dev.holdfast.policy.Role;
-import dev.holdfast.reason.Reason;
 import dev.holdfast.replica.DataVolume;
-import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
@@ -22,11 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether pods of a database may be evicted, preempted or restarted. This is the entry
@@ -40,88 +33,64 @@ import org.jspecify.annotations.Nullable;
 public final class Eviction {
     private Eviction() {}
 
-    /**
-     * Whether one pod may be evicted. A member that is down already may go, unless the last copy of
-     * some data goes with it.
-     */
-    public static EvictionAnswer of(ClusterView view, PodState pod, Instant now) {
-        return of(view, pod, now, Comeback.ELSEWHERE);
+    /** Whether something may be done to one pod. */
+    public static EvictionAnswer of(ClusterView view, PodState pod, PodAction action, Instant now) {
+        return of(view, List.of(pod), action, now);
     }
 
     /**
-     * Whether a drain may evict one pod. Unlike {@link #of}, this lets a database stop whose pause
-     * is accepted.
+     * Whether something may be done to these pods at the same time. A member that is down already
+     * may go, unless the last copy of some data goes with it.
      */
-    public static EvictionAnswer ofDrain(ClusterView view, PodState pod, Instant now) {
-        return of(view, pod, now, Comeback.AFTER_EVICTION);
+    public static EvictionAnswer of(
+            ClusterView view, Collection<PodState> pods, PodAction action, Instant now) {
+        return switch (action) {
+            case Plain.EVICT -> evicted(view, pods, now, Comeback.AFTER_EVICTION);
+            case Plain.MOVE -> evicted(view, pods, now, Comeback.ELSEWHERE);
+            case Plain.RESTART ->
+                    together(
+                            view,
+                            pods,
+                            now,
+                            pods.stream().allMatch(pod -> isTakenBack(view, pod))
+                                    ? Comeback.HERE
+                                    : Comeback.RESTARTED_ELSEWHERE);
+            case Plain.STOP -> together(view, pods, now, Comeback.ELSEWHERE);
+            case Plain.DRAIN -> together(view, pods, now, Comeback.AFTER_DRAIN);
+            case Plain.REMOVE -> together(view, pods, now, Comeback.NEVER);
+            case PodAction.Replace(Predicate<String> nodes) ->
+                    together(view, pods, now, Comeback.AFTER_EVICTION, Optional.of(nodes));
+            case PodAction.OnlyData(DataStep step) -> ofData(view, pods, step, now);
+        };
     }
 
     /**
-     * Whether a pod could be evicted if an autoscaler first added a node with the same labels as
-     * its node.
+     * Judges pods by their own databases, by what could not be read, and by the databases that
+     * theirs depend on.
      */
-    public static boolean mayMoveToNewNode(
-            ClusterView view, PodState pod, NodeState node, Instant now) {
-        // No real node has a space in its name.
-        String name = "new " + node.name();
-        return !UsableNodes.volumesFixNode(view, pod)
-                && of(
-                                view.withNodes(
-                                        List.of(NodeState.ready(name, node.labelsFor(name)))),
-                                pod,
-                                now)
-                        .allowed();
-    }
-
-    /**
-     * Predicts the eviction webhook's answer to a drain: {@link #ofDrain}, overruled by the pod's
-     * {@link Exemption}.
-     */
-    public static EvictionAnswer withExemption(ClusterView view, PodState pod, Instant now) {
-        EvictionAnswer answer = ofDrain(view, pod, now);
-        return Exemption.holdsFor(pod, now) && Unread.about(view, pod).isEmpty()
-                ? Exemption.overruling(answer)
-                : answer;
-    }
-
-    /**
-     * Judges one pod by its own database, by what could not be read, and by the databases that its
-     * own depends on.
-     */
-    private static EvictionAnswer of(
-            ClusterView view, PodState pod, Instant now, Comeback comeback) {
+    private static EvictionAnswer evicted(
+            ClusterView view, Collection<PodState> pods, Instant now, Comeback comeback) {
         ClusterView then = view.at(now);
-        EvictionAnswer own =
+        EvictionAnswer answer =
                 together(
-                                then,
-                                List.of(pod),
-                                now,
-                                DrainedPods.isStatic(pod) ? Comeback.HERE : comeback)
-                        .and(EvictionAnswer.ofUnread(Unread.about(view, pod)));
-        return own.allowed() && !view.facts(pod.namespace()).needs().found().isEmpty()
-                ? own.and(NeededDatabases.onSameNode(then, pod, now))
-                : own;
+                        then,
+                        pods,
+                        now,
+                        pods.stream().allMatch(DrainedPods::isStatic) ? Comeback.HERE : comeback);
+        for (PodState pod : pods) {
+            answer = answer.and(EvictionAnswer.ofUnread(Unread.about(view, pod)));
+            if (answer.allowed() && !view.facts(pod.namespace()).needs().found().isEmpty()) {
+                answer = answer.and(NeededDatabases.onSameNode(then, pod, now));
+            }
+        }
+        return answer;
     }
 
-    /**
-     * Whether a pod may be deleted that its owner starts again at once. It counts as evicted if its
-     * node would not take it back.
-     */
-    public static EvictionAnswer restart(ClusterView view, PodState pod, Instant now) {
-        @Nullable NodeState node = pod.node().map(view::node).orElse(null);
-        boolean takesItBack = node != null && NodeFit.isOpenTo(pod, node);
-        return together(
-                view,
-                List.of(pod),
-                now,
-                takesItBack ? Comeback.HERE : Comeback.RESTARTED_ELSEWHERE);
+    private static boolean isTakenBack(ClusterView view, PodState pod) {
+        return pod.node().map(view::node).filter(node -> NodeFit.isOpenTo(pod, node)).isPresent();
     }
 
-    /**
-     * Whether the groups of some pods keep their data if all of them take a step at once, whatever
-     * stops meanwhile.
-     */
-    public static EvictionAnswer ofData(
+    private static EvictionAnswer ofData(
             ClusterView view, Collection<PodState> pods, DataStep step, Instant now) {
         List<PodState> losing =
                 pods.stream().filter(pod -> !DataLoss.of(view, pod, step).isEmpty()).toList();
@@ -134,12 +103,6 @@ public final class Eviction {
                 group ->
                         new GroupEviction(group, Comeback.HERE, findings).removeData(losing, step));
         return findings.answer();
-    }
-
-    /** Whether these pods may go at the same time, as the victims of one preemption do. */
-    public static EvictionAnswer together(
-            ClusterView view, Collection<PodState> pods, Instant now) {
-        return together(view, pods, now, Comeback.ELSEWHERE);
     }
 
     private static EvictionAnswer together(
@@ -234,74 +197,6 @@ public final class Eviction {
         return going.stream()
                 .findFirst()
                 .filter(pod -> going.size() == 1 && Exemption.holdsFor(pod, now));
-    }
-
-    /** Whether the enforced policies let kube-scheduler preempt these pods together. */
-    public static boolean mayPreempt(ClusterView view, Collection<PodState> victims, Instant now) {
-        List<PodState> members =
-                victims.stream().filter(pod -> !enforcing(view, pod).isEmpty()).toList();
-        List<PolicyMembers> policies =
-                members.stream().flatMap(pod -> enforcing(view, pod).stream()).toList();
-        return members.isEmpty()
-                || (policies.stream().noneMatch(view::awaitsFacts)
-                        && ofEnforcedRoles(view, policies, state -> together(state, members, now))
-                                .allowed());
-    }
-
-    /**
-     * Returns the answer that a webhook acts on. An objection of a role that only warns becomes a
-     * warning.
-     */
-    public static EvictionAnswer ofEnforcedRoles(
-            ClusterView view,
-            Collection<PolicyMembers> policies,
-            Function<ClusterView, EvictionAnswer> ask) {
-        EvictionAnswer ofAll = ask.apply(view);
-        if (ofAll.allowed()
-                || policies.stream()
-                        .flatMap(members -> members.policy().spec().roles().stream())
-                        .noneMatch(Role::onlyWarns)) {
-            return ofAll;
-        }
-        EvictionAnswer enforced = ask.apply(view.withoutWarningRoles(policies));
-        List<String> warnings =
-                Stream.concat(
-                                ofAll.losses().stream(),
-                                ofAll.reasons().stream().map(Reason::toString))
-                        .toList();
-        return enforced.allowed()
-                ? enforced.and(
-                        new EvictionAnswer(
-                                EvictionResult.ALLOWED, List.of(), ofAll.outages(), warnings))
-                : enforced;
-    }
-
-    /** The policies that may refuse to let a pod go: those that enforce one of its roles. */
-    public static List<PolicyMembers> enforcing(ClusterView view, PodState pod) {
-        return view.policiesOf(pod).stream().filter(policy -> policy.enforces(pod)).toList();
-    }
-
-    /**
-     * Whether these pods may go together in a drain of nodes that come back. The copies of volumes
-     * on those nodes are not judged here.
-     */
-    public static EvictionAnswer inDrain(ClusterView view, Collection<PodState> pods, Instant now) {
-        return together(view, pods, now, Comeback.AFTER_DRAIN);
-    }
-
-    /**
-     * Whether these pods may go together when the disks of some nodes are lost.
-     *
-     * @param replaced tests the names of those nodes
-     */
-    public static EvictionAnswer withReplacedNodes(
-            ClusterView view, Collection<PodState> pods, Instant now, Predicate<String> replaced) {
-        return together(view, pods, now, Comeback.AFTER_EVICTION, Optional.of(replaced));
-    }
-
-    /** Whether these pods may go together and never come back, as in a scale-down. */
-    public static EvictionAnswer forGood(ClusterView view, Collection<PodState> pods, Instant now) {
-        return together(view, pods, now, Comeback.NEVER);
     }
 
     /**

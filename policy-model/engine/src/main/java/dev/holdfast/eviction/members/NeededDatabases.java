@@ -176,7 +176,7 @@ final class NeededDatabases {
                         .filter(member -> member.node().equals(pod.node()))
                         .distinct()
                         .toList();
-        EvictionAnswer answer = Eviction.inDrain(view, onNode, now);
+        EvictionAnswer answer = Eviction.of(view, onNode, PodAction.DRAIN, now);
         return answer.reasons().stream()
                 .filter(reason -> reason.code() == ReasonCode.QUORUM_LOST)
                 .toList();

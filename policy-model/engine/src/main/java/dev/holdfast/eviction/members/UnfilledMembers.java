@@ -58,7 +58,7 @@ public final class UnfilledMembers {
         EvictionAnswer answer =
                 all.size() < 2
                         ? EvictionAnswer.ALLOWED
-                        : Eviction.ofData(view, all, new DataStep.Stop(), now);
+                        : Eviction.of(view, all, new PodAction.OnlyData(new DataStep.Stop()), now);
         if (answer.allowed()) {
             next.forEach(pod ->
                     policiesOf(pod)

@@ -3,6 +3,7 @@ package dev.holdfast.eviction.scaledown;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.Exemption;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import java.time.Instant;
@@ -29,7 +30,7 @@ public sealed interface Departure {
     record Evicted() implements Departure {
         @Override
         public EvictionAnswer ask(ClusterView view, PodState pod, Instant now) {
-            return Eviction.ofDrain(view, pod, now);
+            return Eviction.of(view, pod, PodAction.EVICT, now);
         }
 
         @Override
@@ -42,7 +43,7 @@ public sealed interface Departure {
     record Restarted() implements Departure {
         @Override
         public EvictionAnswer ask(ClusterView view, PodState pod, Instant now) {
-            return Eviction.restart(view, pod, now);
+            return Eviction.of(view, pod, PodAction.RESTART, now);
         }
 
         @Override

@@ -4,6 +4,7 @@ import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionFindings;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.Uncertainty;
@@ -141,7 +142,7 @@ public final class Parking {
      * would last until the members run again.
      */
     public static EvictionAnswer of(ClusterView view, List<PodState> pods, Instant now) {
-        EvictionAnswer evicted = Eviction.together(view, pods, now);
+        EvictionAnswer evicted = Eviction.of(view, pods, PodAction.STOP, now);
         if (evicted.allowed() && evicted.outages().isEmpty()) {
             return evicted;
         }

@@ -4,6 +4,7 @@ import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionCaller;
 import dev.holdfast.eviction.members.DataStep;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 /**
  * Tells which deletions of pods are restarts. A rolling update of a StatefulSet deletes pods
  * without the eviction API, so no PodDisruptionBudget stops it. Holdfast's webhook judges such a
- * deletion with {@link Eviction#restart}.
+ * deletion with {@link PodAction#RESTART}.
  *
  * <p>The deletions by which the StatefulSet controller carries out a scale-down are judged, too:
  * another member may have gone down since the scale-down was allowed. All other deletions pass,
@@ -116,7 +117,7 @@ public final class Restart {
                 new Remedy.InWords(
                         "set updateStrategy.type: RollingUpdate in %s; Recreate deletes all pods at once"
                                 .formatted(pod.workload()));
-        return Eviction.ofData(view, all, new DataStep.Stop(), now)
+        return Eviction.of(view, all, new PodAction.OnlyData(new DataStep.Stop()), now)
                 .withReasons(reason ->
                         new Reason(
                                 reason.code(),

@@ -7,6 +7,7 @@ import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.eviction.UnknownRemedies;
 import dev.holdfast.eviction.members.DataStep;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
@@ -126,10 +127,12 @@ public final class ScaleDown {
                 operator.filter(its -> its.claims(request.resource()) != OperatorKind.Claims.KEPT)
                         .isPresent();
         EvictionAnswer answer =
-                Eviction.ofData(
+                Eviction.of(
                         FollowedSize.beforeLowering(view, leaving),
                         leaving,
-                        new DataStep.Removal(byOperator || request.after().deletesClaims()),
+                        new PodAction.OnlyData(
+                                new DataStep.Removal(
+                                        byOperator || request.after().deletesClaims())),
                         now);
         return byOperator ? answer.withReasons(ScaleDownAdvice::withOperatorKeepingClaims) : answer;
     }
@@ -188,7 +191,8 @@ public final class ScaleDown {
             List<PodState> leaving,
             Instant now) {
         EvictionAnswer atOnce =
-                Eviction.forGood(FollowedSize.beforeLowering(view, leaving), leaving, now);
+                Eviction.of(
+                        FollowedSize.beforeLowering(view, leaving), leaving, PodAction.REMOVE, now);
         if (!atOnce.allowed()) {
             return atOnce;
         }

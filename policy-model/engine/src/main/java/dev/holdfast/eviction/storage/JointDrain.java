@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.holdfast.collection.PersistentMap;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.eviction.members.SharedDisks;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
@@ -290,8 +291,9 @@ public final class JointDrain {
 
         private EvictionAnswer judge(List<PodState> pods) {
             return shared.replaced.isPresent()
-                    ? Eviction.withReplacedNodes(view, pods, shared.now, allNodes::containsKey)
-                    : Eviction.inDrain(view, pods, shared.now);
+                    ? Eviction.of(
+                            view, pods, new PodAction.Replace(allNodes::containsKey), shared.now)
+                    : Eviction.of(view, pods, PodAction.DRAIN, shared.now);
         }
 
         /**

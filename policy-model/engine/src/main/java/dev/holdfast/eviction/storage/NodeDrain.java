@@ -4,6 +4,7 @@ import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.eviction.Exemption;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.RiskRemedy;
 import dev.holdfast.view.Change;
@@ -38,7 +39,7 @@ public final class NodeDrain {
      */
     public static EvictionAnswer of(
             ClusterView view, StorageDrain copies, String node, List<PodState> going, Instant now) {
-        EvictionAnswer answer = Eviction.inDrain(view, going, now);
+        EvictionAnswer answer = Eviction.of(view, going, PodAction.DRAIN, now);
         if (answer.result() != EvictionResult.REFUSED) {
             EvictionAnswer ofCopies = copies.ofNode(node, going, now);
             if (answer.allowed() || ofCopies.result() == EvictionResult.REFUSED) {

@@ -158,7 +158,7 @@ public final class StorageDrain {
     /**
      * Whether the copies on a node may go when it is drained, wherever their members run.
      *
-     * @param evicted the pods that go at the same time; {@link Eviction#together} judges those
+     * @param evicted the pods that go at the same time; {@link Eviction} judges those
      */
     public EvictionAnswer ofNode(String node, List<PodState> evicted, Instant now) {
         EvictionAnswer answer = ofRunningMembers(node, evicted, now);

@@ -4,6 +4,7 @@ import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.DataStep;
 import dev.holdfast.eviction.members.Eviction;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.eviction.members.Rebuild;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.move.MoveAnswer;
@@ -267,7 +268,7 @@ public final class MoveCheck {
         }
         NextPod next = new NextPod(view, room, pod, now);
         Set<String> better = Set.copyOf(moves.better(pod));
-        EvictionAnswer eviction = Eviction.of(view, pod, now);
+        EvictionAnswer eviction = Eviction.of(view, pod, PodAction.MOVE, now);
         boolean deletesData = moves.deletesData(pod) || !eviction.losses().isEmpty();
         return next.withoutRoom()
                 .or(() ->
@@ -395,7 +396,7 @@ public final class MoveCheck {
     }
 
     private Optional<Refused> againstEviction(PodState pod) {
-        EvictionAnswer answer = Eviction.of(view, pod, now);
+        EvictionAnswer answer = Eviction.of(view, pod, PodAction.MOVE, now);
         if (!answer.allowed()) {
             return Optional.of(Refused.of(Cause.MAY_NOT_GO, answer));
         }
