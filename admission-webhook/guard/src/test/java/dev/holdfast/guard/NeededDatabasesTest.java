@@ -44,7 +44,8 @@ final class NeededDatabasesTest {
         var found =
                 Map.of("ns/p", List.of(new DatabaseNeed("Keeper", "ns/keeper", Set.of(), true)));
         var needs =
-                new DatabaseFacts.Needs(found, Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
+                new DatabaseFacts.Needs(
+                        found, Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
         cluster.put(
                 new Change.FactsPut(
                         "ns",

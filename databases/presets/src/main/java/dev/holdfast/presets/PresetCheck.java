@@ -75,6 +75,7 @@ public final class PresetCheck {
         preset.budgets().ifPresent(this::checkBudgets);
         checkHealthSigns();
         preset.promotion().ifPresent(it -> requireKnownNames(it.isolationCheck().stream()));
+        preset.creator().ifPresent(it -> requireKnownNames(it.paused().stream()));
         preset.needs().forEach(this::checkNeed);
         checkRoles();
         preset.report().ifPresent(this::checkReport);

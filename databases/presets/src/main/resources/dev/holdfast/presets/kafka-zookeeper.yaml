@@ -11,6 +11,8 @@ pools:
   selector: {strimzi.io/cluster: <cluster>, strimzi.io/name: <cluster>-zookeeper}
 # The leader sends a follower what it lacks, or a whole snapshot (zookeeper, zookeeperInternals.md).
 unfilled: 'false'
+# A paused Kafka still gets its pods back, from the controller of StrimziPodSets.
+creator: {labels: {strimzi.io/kind: cluster-operator}}
 roles:
 - role:
     name: zookeeper

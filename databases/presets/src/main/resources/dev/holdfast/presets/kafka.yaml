@@ -40,6 +40,8 @@ budgets:
 # An empty disk is formatted under the old node id (strimzi, kafka_run.sh), and its replicas catch up (kafka, docs/design/design.md).
 unfilled: 'false'
 dataDirectories: [/var/lib/kafka/data]
+# A paused Kafka still gets its pods back, from the controller of StrimziPodSets.
+creator: {labels: {strimzi.io/kind: cluster-operator}}
 roles:
 - assumed: A majority of the controllers elects the leader. A node whose pod is gone is known by its PVC.
   role:

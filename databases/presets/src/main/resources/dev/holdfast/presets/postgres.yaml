@@ -14,6 +14,7 @@ values:
   from: [{path: "metadata.annotations['alpha.cnpg.io/failoverQuorum']"}, {path: spec.postgresql.synchronous.failoverQuorum}]
 - {name: fenced, from: [{path: "metadata.annotations['cnpg.io/fencedInstances']", find: '"([^"]+)"', take: All}]}
 - {name: hibernation, from: [{path: "metadata.annotations['cnpg.io/hibernation']"}]}
+- {name: reconciliation, from: [{path: "metadata.annotations['cnpg.io/reconciliationLoop']"}]}
 - {name: isolationCheck, from: [{path: spec.probes.liveness.isolationCheck.enabled}]}
 down:
 - {when: pod is one of fenced or '*' is one of fenced, because: it is fenced, despiteReport: true}
@@ -50,6 +51,7 @@ pools:
   replicas: instances otherwise 1
   selector: {cnpg.io/cluster: <cluster>, cnpg.io/podRole: instance}
   labels: {cnpg.io/instanceName: <cluster>}
+creator: {labels: {app.kubernetes.io/name: cloudnative-pg}, paused: reconciliation is 'disabled'}
 promotion: {primary: instanceRole is 'primary', isolationCheck: isolationCheck is 'true', operator: cloudnative-pg}
 # An instance without its claim is cloned anew from the primary (CloudNativePG docs/src/failure_modes.md).
 unfilled: 'false'

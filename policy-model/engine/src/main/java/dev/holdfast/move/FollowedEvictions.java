@@ -2,6 +2,7 @@ package dev.holdfast.move;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.holdfast.eviction.members.Recreation;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Successor;
 import dev.holdfast.placement.NodeFilter;
@@ -44,7 +45,7 @@ public final class FollowedEvictions {
         List<PodState> users = volume.needs().follows() ? view.usersOf(volume.name()) : List.of();
         if (users.size() != 1
                 || view.policiesOf(users.getFirst()).isEmpty()
-                || !Moves.isMadeAnew(users.getFirst())) {
+                || Recreation.of(view, users.getFirst()) != Recreation.AT_ONCE) {
             return Optional.empty();
         }
         PodState pod = users.getFirst();

@@ -1,10 +1,10 @@
 package dev.holdfast.move;
 
 import dev.holdfast.eviction.EvictionAnswer;
-import dev.holdfast.eviction.members.DrainedPods;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.eviction.members.MemberDisks;
 import dev.holdfast.eviction.members.PodAction;
+import dev.holdfast.eviction.members.Recreation;
 import dev.holdfast.fit.Successor;
 import dev.holdfast.move.StayReason.Cause;
 import dev.holdfast.placement.Placement;
@@ -144,8 +144,9 @@ public final class Moves {
         if (inRack.isEmpty()) {
             return stay(pod, Cause.CHANGES_RACK, better);
         }
-        if (!isMadeAnew(pod)) {
-            return stay(pod, Cause.NO_CONTROLLER, inRack);
+        Recreation recreation = Recreation.of(view, pod);
+        if (recreation != Recreation.AT_ONCE) {
+            return stay(pod, causeOf(recreation), inRack);
         }
         if (!policy.enforces(pod) || !schedulers.wouldAskNowAbout(pod)) {
             return stay(pod, Cause.NOT_ENFORCED, inRack);
@@ -247,8 +248,9 @@ public final class Moves {
         if (new MemberData(view, pod, groups.of(pod)).isDeleted()) {
             return Optional.of(stay(pod, Cause.DELETES_DATA, attaching));
         }
-        if (!isMadeAnew(pod)) {
-            return Optional.of(stay(pod, Cause.NO_CONTROLLER, attaching));
+        Recreation recreation = Recreation.of(view, pod);
+        if (recreation != Recreation.AT_ONCE) {
+            return Optional.of(stay(pod, causeOf(recreation), attaching));
         }
         return evicted(pod, from, attaching) instanceof StayReason stay
                 ? Optional.of(stay)
@@ -293,11 +295,6 @@ public final class Moves {
         return node.ready() && node.schedulable() && pod.constraints().toleratesTaintsOf(node);
     }
 
-    /** Whether a controller makes the next pod, and may get another node for it. */
-    public static boolean isMadeAnew(PodState pod) {
-        return pod.owner().isPresent() && !DrainedPods.staysOnNode(pod);
-    }
-
     /** Whether the member on this node improves a failing goal, and makes none worse. */
     public boolean gains(PodState pod, String node) {
         return new MoveGain(view, groups, pod).isOn(node);
@@ -333,6 +330,10 @@ public final class Moves {
             }
         }
         return emptied;
+    }
+
+    private static Cause causeOf(Recreation recreation) {
+        return recreation.needsNode() ? Cause.OPERATOR_AWAY : Cause.NO_CONTROLLER;
     }
 
     private static StayReason stay(PodState pod, Cause cause, List<NodeState> better) {

@@ -33,6 +33,8 @@ public record StayReason(PodState pod, Cause cause, List<String> better, List<Re
         CHANGES_RACK,
         /** Nothing makes its next pod on another node. */
         NO_CONTROLLER,
+        /** The operator that makes its next pod is down or paused. */
+        OPERATOR_AWAY,
         /** Its policy only warns, or its scheduler does not ask Holdfast. */
         NOT_ENFORCED,
         /** It asks something of a node that Holdfast does not follow. */
@@ -60,6 +62,8 @@ public record StayReason(PodState pod, Cause cause, List<String> better, List<Re
                     case DELETES_DATA -> " would lose its data on the way to " + there;
                     case CHANGES_RACK -> " would change its rack on " + there;
                     case NO_CONTROLLER -> " has no controller that recreates it on another node";
+                    case OPERATOR_AWAY ->
+                            " would stay down, because its operator is paused or has no Ready pod";
                     case NOT_ENFORCED ->
                             " may get any node: its policy is not enforced, or its scheduler does not ask Holdfast";
                     case NOT_MODELLED ->

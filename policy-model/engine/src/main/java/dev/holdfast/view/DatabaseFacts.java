@@ -3,6 +3,7 @@ package dev.holdfast.view;
 import dev.holdfast.policy.Uncertainty;
 import dev.holdfast.view.database.AcceptedRisks;
 import dev.holdfast.view.database.ApiPromotion;
+import dev.holdfast.view.database.PodCreator;
 import dev.holdfast.view.database.UnreadObject;
 import java.util.HashMap;
 import java.util.List;
@@ -41,7 +42,7 @@ public record DatabaseFacts(
     public static final DatabaseFacts NONE =
             new DatabaseFacts(
                     new Signs(Map.of(), Map.of(), Map.of()),
-                    new Needs(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of()),
+                    new Needs(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of()),
                     Map.of(),
                     Set.of(),
                     AcceptedRisks.NONE,
@@ -110,6 +111,7 @@ public record DatabaseFacts(
      * @param promotions the databases that need the API server for a failover, by policy
      * @param pods for each policy, the proxies and operators that its clients and its failover
      *     depend on
+     * @param creators by the name of a pod, the operator that creates it
      */
     public record Needs(
             Map<String, List<DatabaseNeed>> found,
@@ -117,7 +119,8 @@ public record DatabaseFacts(
             Map<String, String> storageByVolume,
             Map<String, AssumedPolicy> assumed,
             Map<String, ApiPromotion> promotions,
-            Map<String, List<NeededPods>> pods) {
+            Map<String, List<NeededPods>> pods,
+            Map<String, PodCreator> creators) {
         public Needs {
             found = Map.copyOf(found);
             notFound = Map.copyOf(notFound);
@@ -125,6 +128,7 @@ public record DatabaseFacts(
             assumed = Map.copyOf(assumed);
             promotions = Map.copyOf(promotions);
             pods = Map.copyOf(pods);
+            creators = Map.copyOf(creators);
         }
     }
 

@@ -3,7 +3,7 @@ package dev.holdfast.whatif;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.eviction.members.AcceptedPauses;
-import dev.holdfast.eviction.members.DrainedPods;
+import dev.holdfast.eviction.members.Recreation;
 import dev.holdfast.fit.EmptiestNodes;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Obstacle;
@@ -70,18 +70,10 @@ public final class Successors {
         this.getsNewNode = getsNewNode;
     }
 
-    /**
-     * Whether something recreates an evicted pod. Longhorn makes one instance manager for each
-     * node.
-     */
-    public static boolean exists(PodState pod) {
-        return pod.owner().isPresent() && !pod.isOwnedBy("InstanceManager");
-    }
-
     /** Returns why a bound pod's successor would stay Pending although its node is back. */
     public Optional<Reason> staysPending(PodState pod) {
         @Nullable NodeState home = pod.node().map(view::node).orElse(null);
-        if (home == null || !exists(pod) || DrainedPods.staysOnNode(pod) || pod.terminating()) {
+        if (home == null || !Recreation.of(view, pod).needsNode() || pod.terminating()) {
             return Optional.empty();
         }
         PodState next = Successor.of(view, pod);

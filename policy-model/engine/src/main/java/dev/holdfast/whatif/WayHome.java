@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.eviction.members.PodAction;
+import dev.holdfast.eviction.members.Recreation;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Successor;
 import dev.holdfast.policy.DataLocality;
@@ -45,6 +46,7 @@ public sealed interface WayHome {
     /** It is not to be restarted, so its node needs a copy. */
     enum Stays implements WayHome {
         NO_CONTROLLER("it has no controller that starts it on another node"),
+        OPERATOR_AWAY("its operator is paused or has no Ready pod"),
         JOB("a Job would lose its work"),
         BATCH("its restartPolicy is not Always, so it may lose its work"),
         COPY_COMES("its storage system is bringing the data there"),
@@ -138,8 +140,11 @@ public sealed interface WayHome {
     }
 
     private static Optional<Stays> stays(ClusterView view, PodState pod) {
-        return switch (pod.owner().map(PodState.Owner::kind).orElse("")) {
-            case "", "Node", "DaemonSet", "Pod" -> Optional.of(Stays.NO_CONTROLLER);
+        Recreation recreation = Recreation.of(view, pod);
+        if (recreation != Recreation.AT_ONCE) {
+            return Optional.of(recreation.needsNode() ? Stays.OPERATOR_AWAY : Stays.NO_CONTROLLER);
+        }
+        return switch (pod.owner().orElseThrow().kind()) {
             case "Job", "Workflow", "TaskRun" -> Optional.of(Stays.JOB);
             case "VirtualMachineInstance" -> Optional.of(Stays.MACHINE);
             default -> staysDespiteController(view, pod);

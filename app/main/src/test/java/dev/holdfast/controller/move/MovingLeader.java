@@ -13,6 +13,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -48,6 +49,11 @@ public final class MovingLeader {
     private record Api(Evictor evictor) implements MoveApi {
         @Override
         public List<PodState> podsOn(String node) {
+            return List.of();
+        }
+
+        @Override
+        public List<PodState> podsWith(Map<String, String> labels) {
             return List.of();
         }
 

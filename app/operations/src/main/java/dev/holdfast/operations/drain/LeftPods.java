@@ -3,8 +3,8 @@ package dev.holdfast.operations.drain;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.eviction.members.PodAction;
+import dev.holdfast.eviction.members.Recreation;
 import dev.holdfast.fit.NodeFit;
-import dev.holdfast.move.Moves;
 import dev.holdfast.move.check.MoveCheck;
 import dev.holdfast.move.check.MoveDecision;
 import dev.holdfast.reason.HoldfastCommand;
@@ -127,7 +127,7 @@ record LeftPods(Questions state, Instant since) {
             return Optional.of(HoldfastCommand.move(pod.namespace(), pod.name()));
         }
         boolean restartHelps =
-                Moves.isMadeAnew(pod)
+                Recreation.of(view, pod) == Recreation.AT_ONCE
                         && !pod.claims().isEmpty()
                         && Eviction.of(view, pod, PodAction.MOVE, view.time()).losses().isEmpty()
                         && places.bestPossible(node -> room.takes(pod, node)).stream()

@@ -10,16 +10,22 @@ import dev.holdfast.kube.ObjectTree;
 import dev.holdfast.kube.PodRef;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.PodState;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.FilterWatchListDeletable;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link MoveApi} of a real API server. The caller closes the client. */
@@ -33,10 +39,23 @@ record ApiServerMoves(KubernetesClient client) implements MoveApi {
     /** The API server answers this from its cache, which has an index of pods by node. */
     @Override
     public List<PodState> podsOn(String node) {
-        return client
-                .genericKubernetesResources(Kinds.POD.context())
-                .inAnyNamespace()
-                .withField("spec.nodeName", node)
+        return pods(all -> all.withField("spec.nodeName", node));
+    }
+
+    @Override
+    public List<PodState> podsWith(Map<String, String> labels) {
+        return pods(all -> all.withLabels(labels));
+    }
+
+    private List<PodState> pods(
+            UnaryOperator<
+                            FilterWatchListDeletable<
+                                    GenericKubernetesResource,
+                                    GenericKubernetesResourceList,
+                                    Resource<GenericKubernetesResource>>>
+                    filter) {
+        return filter
+                .apply(client.genericKubernetesResources(Kinds.POD.context()).inAnyNamespace())
                 .list(new ListOptionsBuilder().withResourceVersion("0").build())
                 .getItems()
                 .stream()

@@ -3,6 +3,7 @@ package dev.holdfast.controller.move;
 import dev.holdfast.view.PodState;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -12,6 +13,9 @@ import java.util.Optional;
 interface MoveApi {
     /** The pods of all namespaces on a node. */
     List<PodState> podsOn(String node);
+
+    /** The pods of all namespaces that have these labels. */
+    List<PodState> podsWith(Map<String, String> labels);
 
     /** Whether a StatefulSet has pods that are not as its spec says. */
     boolean rollsOut(String namespace, String statefulSet);

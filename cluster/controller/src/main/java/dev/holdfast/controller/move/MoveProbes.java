@@ -1,9 +1,11 @@
 package dev.holdfast.controller.move;
 
 import dev.holdfast.controller.move.MoveStep.Wait;
+import dev.holdfast.eviction.members.Recreation;
 import dev.holdfast.move.Move;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.database.PodCreator;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -37,6 +39,17 @@ record MoveProbes(MoveApi api, MoveRoom room) {
             return new Wait(
                     MoveState.WaitingForRollout,
                     "not all pods of StatefulSet %s are as its spec says".formatted(rolling.get()),
+                    RETRY_DELAY);
+        }
+        // The view lacks the operator's namespace.
+        if (PodCreator.of(next.view(), move.pod())
+                .filter(operator ->
+                        operator.isDownAmong(api.podsWith(operator.labels()), next.view()))
+                .isPresent()) {
+            return new Wait(
+                    MoveState.NoController,
+                    "%s would stay down: %s"
+                            .formatted(move.pod().name(), Recreation.OPERATOR_DOWN.text()),
                     RETRY_DELAY);
         }
         MoveStep first = of(next, move);

@@ -58,7 +58,7 @@ enum MoveState {
             case VOLUME_CANNOT_FOLLOW, VOLUME_IN_USE -> VolumeCannotFollow;
             case DELETES_DATA -> DeletesData;
             case CHANGES_RACK -> ChangesRack;
-            case NO_CONTROLLER -> NoController;
+            case NO_CONTROLLER, OPERATOR_AWAY -> NoController;
             case NOT_ENFORCED -> NotEnforced;
             case NOT_MODELLED -> NotModelled;
             case MAY_NOT_GAIN -> MayNotGain;

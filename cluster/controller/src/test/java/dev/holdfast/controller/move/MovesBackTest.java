@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.controller.move.Story.Eviction;
 import dev.holdfast.move.Move;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.testkit.CreatedPods;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
 import dev.holdfast.view.Schedulers;
+import dev.holdfast.view.database.PodCreator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,6 +67,38 @@ class MovesBackTest {
                 .containsExactly("Evicted db-0 from b1. On a1, a2 it makes the database safer");
         assertThat(List.of(counted("evicted"), counted("gained"), counted("missed")))
                 .containsExactly(1.0, 1.0, 0.0);
+    }
+
+    @Test
+    void nothingMovesWhileTheOperatorOfThePodsIsDownOrPaused() {
+        crowded(ON);
+        for (PodState pod : story.pods()) {
+            story.put(
+                    new Change.PodPut(
+                            pod.with(its ->
+                                    its.owner = Optional.of(new PodState.Owner("Cluster", "db")))));
+        }
+        Map<String, String> labels = Map.of("app", "operator");
+        PodState operator =
+                PodState.pending("operators", "operator").with(its -> its.labels = labels);
+        createPodsBy(new PodCreator(labels, /* paused= */ true));
+        story.run(HOUR);
+        assertThat(reason()).isEqualTo("NoController");
+
+        story.operator = List.of(operator);
+        createPodsBy(new PodCreator(labels, /* paused= */ false));
+        story.run(HOUR);
+        assertThat(story.note().message())
+                .contains("its operator recreates it, and that has no Ready pod");
+        assertThat(story.evictions).isEmpty();
+
+        story.operator = List.of(operator.runningOn("c1"));
+        story.run(HOUR);
+        assertThat(story.evictions).hasSize(1);
+    }
+
+    private void createPodsBy(PodCreator operator) {
+        story.put(new Change.FactsPut("db", CreatedPods.by(operator, "db-0", "db-1", "db-2")));
     }
 
     @Test

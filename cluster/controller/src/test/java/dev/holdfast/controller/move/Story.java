@@ -60,6 +60,9 @@ final class Story implements MoveApi {
     /** Nodes that pods of other namespaces fill. */
     final Set<String> full = new HashSet<>();
 
+    /** The pods of an operator, which the view lacks. */
+    List<PodState> operator = List.of();
+
     SimpleMeterRegistry registry = new SimpleMeterRegistry();
     ClusterView view = ClusterView.EMPTY;
     String name = "db";
@@ -335,6 +338,12 @@ final class Story implements MoveApi {
 
     private boolean hasRoom(String node) {
         return used(node) < MEMBERS_OF_A_NODE;
+    }
+
+    @Override
+    public List<PodState> podsWith(Map<String, String> labels) {
+        requests++;
+        return operator;
     }
 
     @Override

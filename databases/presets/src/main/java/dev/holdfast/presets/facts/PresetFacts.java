@@ -23,6 +23,7 @@ import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.database.ApiPromotion;
+import dev.holdfast.view.database.PodCreator;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -52,6 +53,7 @@ public final class PresetFacts {
     private final Map<String, List<String>> notFound = new HashMap<>();
     private final Map<String, ApiPromotion> promotions = new HashMap<>();
     private final Map<String, Set<NeededPods>> neededPods = new HashMap<>();
+    private final Map<String, PodCreator> creators = new HashMap<>();
     private final Map<String, String> storageByVolume = new HashMap<>();
     private final Map<String, Set<String>> unread = new HashMap<>();
 
@@ -105,7 +107,8 @@ public final class PresetFacts {
                         facts.storageByVolume,
                         /* assumed= */ Map.of(),
                         facts.promotions,
-                        listed(facts.neededPods)),
+                        listed(facts.neededPods),
+                        facts.creators),
                 listed(facts.unread),
                 /* pending= */ Set.of(),
                 RiskAcceptance.of(view, namespace, databases, resources, consent),
@@ -126,6 +129,7 @@ public final class PresetFacts {
     private void add(RecognisedDatabase database) {
         Preset preset = database.preset();
         preset.promotion().ifPresent(promotes -> addPromotion(database, promotes));
+        preset.creator().ifPresent(creator -> addCreator(database, creator));
         if (!preset.readsHealth() && preset.needs().isEmpty()) {
             return;
         }
@@ -244,6 +248,15 @@ public final class PresetFacts {
             database.policies(view).forEach(policy -> promotions.put(policy, promotion));
             promotes.operator().ifPresent(image -> addOperator(database, image));
         }
+    }
+
+    private void addCreator(RecognisedDatabase database, Preset.Creator creator) {
+        DatabaseSettings settings = new DatabaseSettings(view, resources, database);
+        PodCreator operator =
+                new PodCreator(
+                        creator.labels(),
+                        creator.paused().filter(when -> when.holds(settings)).isPresent());
+        database.pods().forEach(pod -> creators.put(pod.name(), operator));
     }
 
     private static ApiPromotion.StepsDown stepsDown(Optional<Object> failsafe) {

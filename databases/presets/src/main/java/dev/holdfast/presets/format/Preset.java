@@ -49,6 +49,7 @@ import java.util.stream.Stream;
  * @param budgets the PodDisruptionBudgets that its operator keeps
  * @param joins a condition on a pod: further pods of its StatefulSet join as copies, by themselves
  * @param promotion present if the database gets a new primary through the API server
+ * @param creator present if an operator creates the pods itself
  */
 public record Preset(
         String name,
@@ -76,7 +77,8 @@ public record Preset(
         List<Pool> pools,
         Optional<Budgets> budgets,
         Optional<Expression> joins,
-        Optional<Promotes> promotion) {
+        Optional<Promotes> promotion,
+        Optional<Creator> creator) {
     public Preset {
         each = List.copyOf(each);
         resources = Map.copyOf(resources);
@@ -304,6 +306,15 @@ public record Preset(
             Optional<String> operator) {}
 
     /**
+     * An operator that creates a database's pods without a StatefulSet.
+     *
+     * @param labels those of the operator's own pods
+     * @param paused a condition: it leaves this database alone
+     */
+    public record Creator(
+            @Schema.Required Map<String, String> labels, Optional<Expression> paused) {}
+
+    /**
      * What the roles do not tell about a database's writes. The expressions are conditions on each
      * pod.
      *
@@ -368,7 +379,8 @@ public record Preset(
                 pools,
                 budgets,
                 joins,
-                promotion);
+                promotion,
+                creator);
     }
 
     /** Whether the preset has signs that tell what is wrong at the moment. */

@@ -2,9 +2,9 @@ package dev.holdfast.dryrun.drain;
 
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.EvictionAnswer;
-import dev.holdfast.eviction.members.DrainedPods;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.eviction.members.PodAction;
+import dev.holdfast.eviction.members.Recreation;
 import dev.holdfast.eviction.members.UnfilledMembers;
 import dev.holdfast.eviction.storage.NodeDrain;
 import dev.holdfast.eviction.storage.StorageDrain;
@@ -308,8 +308,7 @@ public record MembersInTurn(
      * without it.
      */
     private static boolean comesBack(ClusterView view, PodState pod) {
-        return pod.owner().isPresent()
-                && !DrainedPods.staysOnNode(pod)
+        return Recreation.of(view, pod) == Recreation.AT_ONCE
                 && !pod.terminating()
                 && !HostData.isOnlyStorage(view, pod);
     }

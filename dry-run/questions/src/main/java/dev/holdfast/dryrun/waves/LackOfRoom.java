@@ -1,10 +1,10 @@
 package dev.holdfast.dryrun.waves;
 
 import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.eviction.members.Recreation;
 import dev.holdfast.presets.facts.NodeAutoscalers;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.PodState;
-import dev.holdfast.whatif.Successors;
 import java.util.List;
 
 /**
@@ -42,7 +42,7 @@ final class LackOfRoom {
 
     /** Whether a pod stays down until its node is back, even if that node goes alone. */
     boolean waits(PodState pod) {
-        return !Successors.exists(pod)
+        return Recreation.of(shapes.view(), pod) != Recreation.AT_ONCE
                 || !(shapes.fitsElsewhere(pod)
                         || autoscalers.addNodeFor(pod)
                         || shapes.preemptsElsewhere(pod));

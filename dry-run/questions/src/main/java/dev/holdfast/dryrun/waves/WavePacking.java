@@ -2,9 +2,9 @@ package dev.holdfast.dryrun.waves;
 
 import dev.holdfast.dryrun.waves.PodShapes.Shape;
 import dev.holdfast.eviction.members.DrainedPods;
+import dev.holdfast.eviction.members.Recreation;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.view.PodState;
-import dev.holdfast.whatif.Successors;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -113,7 +113,7 @@ final class WavePacking {
                             .filter(key -> !needed.contains(key) && !node.inTurn().contains(key))
                             .collect(Collectors.toSet());
             for (PodState pod : node.evicted()) {
-                if (Successors.exists(pod)) {
+                if (Recreation.of(shapes.view(), pod).needsNode()) {
                     movers.add(
                             new Mover(pod, shapes.of(pod), node.id(), mayWait.contains(pod.key())));
                 }

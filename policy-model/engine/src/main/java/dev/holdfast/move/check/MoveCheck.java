@@ -6,6 +6,7 @@ import dev.holdfast.eviction.members.DataStep;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.eviction.members.Rebuild;
+import dev.holdfast.eviction.members.Recreation;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.move.MoveAnswer;
 import dev.holdfast.move.Moves;
@@ -184,6 +185,7 @@ public final class MoveCheck {
             case CHANGES_RACK, VOLUME_IN_USE -> Refused.of(Cause.NO_BETTER_PLACE, stay.text());
             case DELETES_DATA,
                     NO_CONTROLLER,
+                    OPERATOR_AWAY,
                     NOT_ENFORCED,
                     NOT_MODELLED,
                     MAY_NOT_GAIN,
@@ -261,10 +263,12 @@ public final class MoveCheck {
 
     /** With the volumes that it has. */
     private MoveDecision evicted(Moves moves, PodState pod, NodeState from) {
-        if (!Moves.isMadeAnew(pod)) {
+        Recreation recreation = Recreation.of(view, pod);
+        if (recreation != Recreation.AT_ONCE) {
             return Refused.of(
                     Cause.OWNER,
-                    "no controller recreates %s on another node".formatted(pod.name()));
+                    "%s would not start on another node: %s"
+                            .formatted(pod.name(), recreation.text()));
         }
         NextPod next = new NextPod(view, room, pod, now);
         Set<String> better = Set.copyOf(moves.better(pod));
