@@ -84,7 +84,9 @@ final class PlanSummary {
         reports = databases.reports(policies);
         unasked =
                 databases.unasked(
-                        policies, _ -> !objections.isNo() && !objections.hasDoubts(), "survive");
+                        policies,
+                        _ -> !objections.isNo() && !objections.verdict().hasDoubts(),
+                        "survive");
     }
 
     /** Notes a goal that fails or is unknown without a drain, and is no worse after it. */
@@ -103,30 +105,28 @@ final class PlanSummary {
 
     /** Adds an objection if a goal would fail or be unknown after the change. */
     void judge(GoalChange goal, GoalState after) {
-        if (after.result() == PolicyStatus.Result.UNKNOWN) {
-            objections.asBefore(
-                    hasManifest && goal.before().filter(after::equals).isPresent(),
-                    () ->
-                            objections.doubt(
-                                    "`"
-                                            + goal.goal()
-                                            + "` of "
-                                            + title.apply(goal.policy())
-                                            + ": "
-                                            + after.because()));
-        } else if (after.result() == PolicyStatus.Result.FAIL) {
-            if (goal.before().filter(after::equals).isPresent()) {
-                objections.failsAlready(
-                        "`%s` of %s fails already: %s"
-                                .formatted(
-                                        goal.goal(), title.apply(goal.policy()), after.because()));
-            } else {
-                objections.add(
-                        true,
-                        "in " + title.apply(goal.policy()) + ", " + after.because(),
-                        Optional.empty());
-            }
+        if (after.result() == PolicyStatus.Result.HOLD) {
+            return;
         }
+        boolean fails = after.result() == PolicyStatus.Result.FAIL;
+        boolean asBefore = goal.before().filter(after::equals).isPresent();
+        String policy = title.apply(goal.policy());
+        String cause =
+                fails && !asBefore
+                        ? "in %s, %s".formatted(policy, after.because())
+                        : "`%s` of %s%s: %s"
+                                .formatted(
+                                        goal.goal(),
+                                        policy,
+                                        fails ? " fails already" : "",
+                                        after.because());
+        objections.add(
+                new Objection(
+                        fails,
+                        Objection.About.DATA,
+                        asBefore && (fails || hasManifest),
+                        cause,
+                        Optional.empty()));
     }
 
     /**
@@ -177,18 +177,17 @@ final class PlanSummary {
         objections.downtimes().forEach(outage -> objections.note("In the drain, " + outage + "."));
         // The verdict is the worse of those about pods and data.
         objections
+                .verdict()
                 .podsDoubt(members)
-                .filter(_ -> hasManifest && objections.doubts().isEmpty())
+                .filter(_ -> hasManifest && objections.verdict().doubts().isEmpty())
                 .ifPresent(objections::podMayNotStart);
-        Verdict pods = objections.ofPods(members);
-        boolean probable = objections.isProbable();
-        List<String> reasons = objections.isNo() ? objections.reasonsForNo() : objections.doubts();
-        Verdict verdict =
-                objections.isNo()
-                        ? Verdict.NO
-                        : reasons.isEmpty() && !probable ? Verdict.YES : Verdict.UNKNOWN;
-        Optional<String> own = objections.ownDoubtBehindNo().filter(_ -> hasManifest);
-        Optional<Verdict> data = objections.ofData(goals);
+        PlanVerdict found = objections.verdict();
+        Verdict verdict = found.ofAll();
+        Verdict pods = found.ofPods(members);
+        boolean probable = found.isProbable();
+        List<String> reasons = found.reasons().stream().map(Objection::cause).toList();
+        Optional<Objection> own = found.ownDoubtBehindNo().filter(_ -> hasManifest);
+        Optional<Verdict> data = found.ofData(goals);
         UncoveredData uncovered = objections.uncovered();
         if (data.equals(Optional.of(Verdict.UNKNOWN))
                 && pods == Verdict.YES
@@ -231,11 +230,10 @@ final class PlanSummary {
                             "No: "
                                     + own.map(doubt ->
                                                     "the manifest is in doubt ("
-                                                            + doubt
+                                                            + doubt.cause()
                                                             + "), and with or without it, ")
                                             .or(() ->
-                                                    objections
-                                                            .startDoubt()
+                                                    found.startDoubt()
                                                             .filter(_ -> pods != Verdict.NO)
                                                             .map(doubt ->
                                                                     "a pod may not start ("
@@ -249,28 +247,14 @@ final class PlanSummary {
                                     ? "Probably: "
                                             + yes.text(lose, members, goals)
                                             + ". But "
-                                            + PlanObjections.NOT_ENFORCED
+                                            + PlanVerdict.NOT_ENFORCED
                                             + (objections.fieldHelps()
                                                     ? "."
                                                     : ". With `enforcement: Enforce` it is a yes.")
                                     : "Unknown: " + first(reasons) + ".");
                 };
-        Optional<ToDo> toDo = objections.toDo(own.or(() -> reasons.stream().findFirst()));
+        Optional<ToDo> toDo = found.toDo(own.or(() -> found.reasons().stream().findFirst()));
         List<String> more = reasons.stream().skip(1).toList();
-        if (toDo.isEmpty()) {
-            toDo =
-                    more.stream()
-                            .flatMap(reason ->
-                                    objections
-                                            .adviceFor(reason)
-                                            .map(what ->
-                                                    new ToDo(
-                                                            "as to \"%s\": %s"
-                                                                    .formatted(reason, what.text()),
-                                                            what.commands()))
-                                            .stream())
-                            .findFirst();
-        }
         if (toDo.isEmpty() && verdict == Verdict.NO) {
             toDo =
                     Optional.of(
@@ -298,8 +282,8 @@ final class PlanSummary {
                 List.of(),
                 Optional.of(pods),
                 data,
-                objections.podsDoubt(members),
-                objections.dataDoubt(goals).filter(_ -> data.equals(Optional.of(Verdict.UNKNOWN))),
+                found.podsDoubt(members),
+                found.dataDoubt(goals).filter(_ -> data.equals(Optional.of(Verdict.UNKNOWN))),
                 Optional.of(true).filter(_ -> probable));
     }
 

@@ -16,6 +16,7 @@ import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -66,11 +67,7 @@ record PlannedMembers(
                 new PlannedPlacement(plan, open, scope.drained(), false, objections);
         placing.settle(others);
         for (PodState pod : toPlace) {
-            // A manifest without workloads is asked about all databases, also those that wait
-            // already.
-            objections.asBefore(
-                    scope.isEverything() && !applied.objects().isEmpty() && isWaiting(pod),
-                    () -> place(placing, scope, pod));
+            place(placing, scope, pod);
         }
         tryAnyNode(
                 databases,
@@ -80,16 +77,27 @@ record PlannedMembers(
     }
 
     private void place(PlannedPlacement placing, PlanScope scope, PodState pod) {
-        Member member = placing.member(pod.namespace(), pod.name());
+        // A manifest without workloads is asked about all databases, also those that wait already.
+        boolean asBefore = scope.isEverything() && !applied.objects().isEmpty() && isWaiting(pod);
+        Member member = placing.member(pod.namespace(), pod.name(), asBefore);
         if (member.change() != Move.KEEP || !scope.isEverything()) {
             members.put(member.name(), member);
         }
         if (member.change() == Move.NEW && isWaiting(pod)) {
-            objections.podMayNotStart(
-                    "kube-scheduler has not placed " + pod.key() + " yet",
-                    ToDo.of(
-                            "read in its events why it waits",
-                            Kubectl.of(pod.namespace(), "describe", "pod", pod.name())));
+            objections.add(
+                    new Objection(
+                            false,
+                            Objection.About.PODS,
+                            asBefore,
+                            "kube-scheduler has not placed " + pod.key() + " yet",
+                            Optional.of(
+                                    ToDo.of(
+                                            "read in its events why it waits",
+                                            Kubectl.of(
+                                                    pod.namespace(),
+                                                    "describe",
+                                                    "pod",
+                                                    pod.name())))));
         }
     }
 

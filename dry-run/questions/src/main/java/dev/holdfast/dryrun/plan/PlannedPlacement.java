@@ -63,7 +63,7 @@ final class PlannedPlacement {
     private final Situation situation;
     private final boolean nodesAreLost;
 
-    private final PlanObjections objections;
+    private PlanObjections objections;
     private final NodeFit room;
     private final PlannedAdmission admission;
     private final Set<String> leaving = new HashSet<>();
@@ -130,6 +130,19 @@ final class PlannedPlacement {
                                     : others.size() + " other pods of these nodes find")
                             + " capacity elsewhere before the members do.");
         }
+    }
+
+    /** Places a pod whose objections the cluster may have without the manifest, too. */
+    Member member(String namespace, String name, boolean asBefore) {
+        if (!asBefore) {
+            return member(namespace, name);
+        }
+        PlanObjections whole = objections;
+        objections = whole.forPart();
+        Member member = member(namespace, name);
+        whole.addAll(objections, true);
+        objections = whole;
+        return member;
     }
 
     /** Places one pod of the view if it has no node, and returns where it runs afterwards. */

@@ -130,7 +130,7 @@ final class UpdateReplay {
                 .filter(_ ->
                         !plan.scope().takesNodes()
                                 && !objections.isNo()
-                                && !objections.isProbable())
+                                && !objections.verdict().isProbable())
                 .ifPresent(
                         end -> policies.forEach(policy -> checkEnds(policy, start, end, rolling)));
     }
