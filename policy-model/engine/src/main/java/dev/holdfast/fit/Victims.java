@@ -48,9 +48,7 @@ public final class Victims {
         for (PodState other :
                 view.podsOn(node.name()).stream()
                         .filter(it ->
-                                pod.needs().priority().displaces(it.needs().priority())
-                                        && !it.belongsToNode()
-                                        && view.policiesOf(it).isEmpty()
+                                mayYield(view, it, pod)
                                         && neighbours.isOn(it, node)
                                         && it.needs().priority().value() < lowestUnguarded(pod))
                         .sorted(
@@ -62,10 +60,25 @@ public final class Victims {
             if (!allowed.test(victims)) {
                 victims.removeLast();
             } else if (freed.lacking(pod.needs().requests()).isEmpty()) {
+                // Like kube-scheduler, spare those that are not needed after all, the most
+                // important first.
+                for (int i = victims.size() - 2; i >= 0; i--) {
+                    PodState spared = victims.remove(i);
+                    if (freed.lacking(pod.needs().requests()).isPresent()) {
+                        victims.add(i, spared);
+                    }
+                }
                 return victims;
             }
         }
         return List.of();
+    }
+
+    /** Whether one pod counts as a possible victim of another. */
+    static boolean mayYield(ClusterView view, PodState victim, PodState pod) {
+        return pod.needs().priority().displaces(victim.needs().priority())
+                && !victim.belongsToNode()
+                && view.policiesOf(victim).isEmpty();
     }
 
     /** The lowest priority of a member without a guard on the nodes that a pod may move to. */

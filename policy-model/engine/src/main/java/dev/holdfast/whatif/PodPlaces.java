@@ -275,9 +275,12 @@ public final class PodPlaces {
     }
 
     private boolean isPossible(OfNode one) {
-        return decision instanceof PlacementDecision.ScoresAndRefusals
-                ? one.allowed()
-                : one.obstacle().isEmpty();
+        return isOffered(one) && one.obstacle().isEmpty();
+    }
+
+    /** Whether the extender leaves a node to kube-scheduler. */
+    boolean isOffered(OfNode one) {
+        return !(decision instanceof PlacementDecision.ScoresAndRefusals) || one.allowedByPolicy();
     }
 
     /**
@@ -400,7 +403,7 @@ public final class PodPlaces {
     }
 
     /** To uncordon a node does not help if something else is in the way, too. */
-    private Obstacle hardest(OfNode one) {
+    Obstacle hardest(OfNode one) {
         Obstacle first = one.obstacle().orElseThrow();
         return first.kind() == Kind.Cordoned
                 ? obstacle(WhatIf.uncordoned(one.node)).orElse(first)

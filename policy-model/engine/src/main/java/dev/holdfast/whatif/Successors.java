@@ -18,21 +18,17 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells what becomes of the pods that replace those which a drain evicts. kube-scheduler checks its
- * rules only when it binds a pod, so a pod may run where its successor cannot. For one thread.
+ * Tells whether a drained pod starts again once its node is back. kube-scheduler checks its rules
+ * only when it binds a pod, so a pod may run where its successor cannot. For one thread.
  */
 public final class Successors {
     /** The obstacles that outlast a drain. A successor gets its room and its volumes back. */
@@ -88,7 +84,9 @@ public final class Successors {
             return Optional.empty();
         }
         settlePendingPods(pod.namespace());
-        return excludingRule(next, place, pins)
+        return fit.obstacle(next, place)
+                .filter(rule ->
+                        RULES.contains(rule.kind()) && !getsAnotherNode(pod, next, rule, pins))
                 .map(rule ->
                         Reason.of(
                                 ReasonCode.STAYS_PENDING,
@@ -98,11 +96,6 @@ public final class Successors {
                                         new Remedy.InWords(fix(rule, place)),
                                         new RiskRemedy.AcceptPending(
                                                 AcceptedPauses.remedy(view, pod)))));
-    }
-
-    private Optional<Obstacle> excludingRule(PodState pod, NodeState home, List<String> pins) {
-        return fit.obstacle(pod, home)
-                .filter(rule -> RULES.contains(rule.kind()) && !getsAnotherNode(pod, rule, pins));
     }
 
     private static String fix(Obstacle rule, NodeState home) {
@@ -121,54 +114,25 @@ public final class Successors {
     /** A pod that only waits for a cordoned node will even out the spread again. */
     private void settlePendingPods(String namespace) {
         if (settled.add(namespace) && !view.pendingPods(namespace).isEmpty()) {
-            EmptiestNodes.place(fit, view.pendingPods(namespace), view.nodes());
+            var _ = EmptiestNodes.place(fit, view.pendingPods(namespace), view.nodes());
         }
     }
 
-    private boolean getsAnotherNode(PodState pod, Obstacle atHome, List<String> pins) {
+    private boolean getsAnotherNode(
+            PodState pod, PodState next, Obstacle atHome, List<String> pins) {
         boolean autoscaled = getsNewNode.test(pod);
         boolean newNodeHelps =
                 atHome.kind() == Obstacle.Kind.Taint
                         || (pod.claims().isEmpty() && atHome.kind() != Obstacle.Kind.PodAffinity);
-        return (autoscaled && newNodeHelps && pins.isEmpty())
-                || view.nodes().stream()
-                        .filter(node -> pins.isEmpty() || pins.contains(node.name()))
-                        .anyMatch(node -> takes(node, pod, autoscaled));
-    }
-
-    private boolean takes(NodeState node, PodState pod, boolean autoscaled) {
-        return fit.obstacle(pod, node)
-                .map(obstacle ->
-                        obstacle.kind() == Obstacle.Kind.Full
-                                && (autoscaled
-                                        || !fit.victims().on(pod, node, _ -> true).isEmpty()))
-                .orElse(true);
-    }
-
-    /**
-     * Returns the keys of the members that have no node while these nodes are cordoned, sorted.
-     * They are placed as {@code plan --drain} places them. This looks at all pods and nodes.
-     */
-    public static List<String> waitingMembers(ClusterView view, List<String> nodes, Instant now) {
-        List<NodeState> drained =
-                nodes.stream().map(node -> requireNonNull(view.node(node), node)).toList();
-        Map<Boolean, List<PodState>> byMembership =
-                WhatIf.leaving(view, drained).stream()
-                        .collect(Collectors.partitioningBy(pod -> !view.policiesOf(pod).isEmpty()));
-        ClusterView after = WhatIf.drained(view, drained);
-        NodeFit room = new NodeFit(after);
-        EmptiestNodes.place(room, byMembership.getOrDefault(false, List.of()), after.nodes());
-        List<String> stranded = new ArrayList<>();
-        for (PodState member : byMembership.getOrDefault(true, List.of())) {
-            PodState waiting = Successor.of(view, member);
-            Optional<NodeState> next = PodPlaces.of(after, room, waiting, now).likely();
-            if (next.isPresent()) {
-                room.take(waiting, next.get());
-                after = after.apply(new Change.PodPut(waiting.runningOn(next.get().name())));
-            } else {
-                stranded.add(member.key());
-            }
+        if (autoscaled && newNodeHelps && pins.isEmpty()) {
+            return true;
         }
-        return stranded;
+        Simulation back = new Simulation(view, fit, Simulation.Surroundings.NONE, view.time());
+        return !(back.outcome(next, back.places(next)) instanceof PodOutcome.Pending pending)
+                || !pending.afterWait().isEmpty()
+                || (autoscaled
+                        && pending.cause()
+                                .filter(cause -> cause.is(Obstacle.Kind.Full))
+                                .isPresent());
     }
 }

@@ -118,16 +118,13 @@ public final class WhatIf {
 
     /** The pods on these nodes that have not finished, sorted by key. */
     public static List<PodState> running(ClusterView view, Collection<NodeState> nodes) {
-        Set<String> names = new TreeSet<>();
-        nodes.forEach(node -> names.add(node.name()));
-        List<PodState> running = new ArrayList<>();
-        view.forEachPod(pod -> {
-            if (pod.node().filter(names::contains).isPresent() && !pod.finished()) {
-                running.add(pod);
-            }
-        });
-        running.sort(Comparator.comparing(PodState::key));
-        return running;
+        return nodes.stream()
+                .map(NodeState::name)
+                .distinct()
+                .flatMap(node -> view.podsOn(node).stream())
+                .filter(pod -> !pod.finished())
+                .sorted(Comparator.comparing(PodState::key))
+                .toList();
     }
 
     /** Whether a pod needs another node when its own is drained or lost. */

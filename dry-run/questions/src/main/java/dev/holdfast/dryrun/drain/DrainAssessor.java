@@ -1,15 +1,17 @@
 package dev.holdfast.dryrun.drain;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
+import dev.holdfast.eviction.members.Recreation;
 import dev.holdfast.eviction.storage.JointDrain;
 import dev.holdfast.eviction.storage.NodeDrain;
 import dev.holdfast.eviction.storage.StorageDrain;
 import dev.holdfast.eviction.volume.CopyMoves;
 import dev.holdfast.eviction.volume.VolumeRepair;
 import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.facts.NodeAutoscalers;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.replica.DataVolume;
@@ -19,15 +21,20 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.Copy;
 import dev.holdfast.view.PodState;
+import dev.holdfast.whatif.PodOutcome;
+import dev.holdfast.whatif.Simulation;
 import dev.holdfast.whatif.Successors;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +56,9 @@ public final class DrainAssessor {
     private final UnknownNodes unknown;
     private final BudgetHolds holds;
 
+    private final Simulation.Surroundings surroundings;
     private final Successors successors;
+    private final StoppedApplications applications;
     private @Nullable JointDrain none;
     private @Nullable Set<String> givingUpCopies;
     private @Nullable List<VolumeRepair> rebuilding;
@@ -103,8 +112,9 @@ public final class DrainAssessor {
         this.unknown = new UnknownNodes(situation, databases);
         this.holds = new BudgetHolds(situation, databases);
 
-        this.successors =
-                new Successors(view, new NodeAutoscalers(view, situation.resources())::addNodeFor);
+        this.surroundings = situation.surroundings(view);
+        this.applications = new StoppedApplications(situation, view, surroundings);
+        this.successors = new Successors(view, surroundings.getsNewNode());
     }
 
     /** Assesses the drain of some nodes together. */
@@ -135,6 +145,10 @@ public final class DrainAssessor {
         return none;
     }
 
+    public StoppedApplications applications() {
+        return applications;
+    }
+
     public BudgetHolds holds() {
         return holds;
     }
@@ -156,6 +170,39 @@ public final class DrainAssessor {
                                 || !(HostData.isOnNode(view, pod)
                                         || DataVolume.allOf(view, pod).stream()
                                                 .anyMatch(DataVolume::isOnOneNode)));
+    }
+
+    /** Simulates the drain of some nodes. That looks at every node for each of their members. */
+    public DrainOutcomes outcomes(List<String> nodes) {
+        return outcomes(
+                Simulation.ofDrain(
+                        view,
+                        nodes.stream().map(node -> requireNonNull(view.node(node), node)).toList(),
+                        surroundings,
+                        situation.now()));
+    }
+
+    /** Returns what is worth saying of the outcomes of a simulated drain. */
+    public DrainOutcomes outcomes(SortedMap<String, PodOutcome> simulated) {
+        SortedMap<String, PodOutcome> notable = new TreeMap<>(simulated);
+        notable.values()
+                .removeIf(outcome ->
+                        outcome instanceof PodOutcome.Starts
+                                || outcome.equals(
+                                        new PodOutcome.NotRecreated(Recreation.WITH_NODE)));
+        List<PodState> evicted =
+                notable.keySet().stream()
+                        .map(key -> key.split("/", 2))
+                        .flatMap(key -> Stream.ofNullable(view.pod(key[0], key[1])))
+                        .toList();
+        return new DrainOutcomes(
+                notable,
+                keys(evicted, pod -> !view.policiesOf(pod).isEmpty()),
+                keys(evicted, pod -> staysPending(pod).isPresent()));
+    }
+
+    private static Set<String> keys(List<PodState> pods, Predicate<PodState> test) {
+        return pods.stream().filter(test).map(PodState::key).collect(Collectors.toSet());
     }
 
     private List<VolumeRepair> rebuilding() {
@@ -228,7 +275,8 @@ public final class DrainAssessor {
                                                             ? ofUnreadObjects()
                                                             : EvictionAnswer.ALLOWED)),
                             new Verdict(Kind.CLUSTER_UNREAD, unknown.of(List.of())),
-                            new Verdict(Kind.POD_STAYS_PENDING, ofSuccessors()));
+                            new Verdict(
+                                    Kind.POD_STAYS_PENDING, ofSuccessors().and(ofOutages(data))));
             return new Verdict(
                     parts.stream()
                             .filter(part -> !part.answer.allowed())
@@ -321,6 +369,17 @@ public final class DrainAssessor {
                                                                     List.of()))
                                             .stream())
                             .toList());
+        }
+
+        private EvictionAnswer ofOutages(EvictionAnswer data) {
+            return !data.allowed() || data.outages().isEmpty()
+                    ? EvictionAnswer.ALLOWED
+                    : EvictionAnswer.ofAll(
+                            members.stream()
+                                    .filter(about)
+                                    .filter(pod -> staysPending(pod).isEmpty())
+                                    .map(pod -> applications.of(pod, nodes))
+                                    .toList());
         }
 
         private List<PodState> concernedPods() {

@@ -33,9 +33,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param subject what was asked about
  * @param answer the verdict, with its reasons and warnings
- * @param stranded the members that would find no other node, as {@code namespace/name}; absent for
- *     a pod, or if this was not checked. They do not change the answer, because the data is safe
- *     without them
+ * @param outcomes what becomes of the evicted pods; absent for a pod, or if this was not checked.
+ *     They do not change the answer, because the data is safe without them
  * @param budgets the PodDisruptionBudgets that would hold up the evictions. For nodes, one that
  *     would do so for ever is among the reasons of the answer
  * @param notes what to know besides: assumptions, and which pods a node has
@@ -53,7 +52,7 @@ import org.jspecify.annotations.Nullable;
 public record DrainCheck(
         Subject subject,
         EvictionAnswer answer,
-        Optional<List<String>> stranded,
+        Optional<DrainOutcomes> outcomes,
         List<BudgetHold> budgets,
         List<String> notes,
         Lint findings,
@@ -70,14 +69,14 @@ public record DrainCheck(
     public DrainCheck(
             Subject subject,
             EvictionAnswer answer,
-            Optional<List<String>> stranded,
+            Optional<DrainOutcomes> outcomes,
             List<BudgetHold> budgets,
             List<String> notes,
             Lint findings) {
         this(
                 subject,
                 answer,
-                stranded,
+                outcomes,
                 budgets,
                 notes,
                 findings,
@@ -94,7 +93,7 @@ public record DrainCheck(
         return new DrainCheck(
                 subject,
                 answer,
-                stranded,
+                outcomes,
                 budgets,
                 notes,
                 findings,
@@ -111,7 +110,7 @@ public record DrainCheck(
         return new DrainCheck(
                 subject,
                 answer.and(other),
-                stranded,
+                outcomes,
                 budgets,
                 notes,
                 findings,
@@ -124,7 +123,7 @@ public record DrainCheck(
     }
 
     public DrainCheck {
-        stranded = stranded.map(List::copyOf);
+
         budgets = List.copyOf(budgets);
         notes = List.copyOf(notes);
     }
@@ -319,24 +318,22 @@ public record DrainCheck(
                 .toList();
     }
 
+    /** Returns the members that would find no other node, unless that was not checked. */
+    public Optional<List<String>> stranded() {
+        return outcomes.map(DrainOutcomes::stranded);
+    }
+
     /**
-     * Returns the warnings about outages and about members that find no other node, without those
-     * about budgets.
+     * Returns the warnings about outages and about pods that do not simply start elsewhere, without
+     * those about budgets.
      */
     List<String> warningsAboutData() {
         List<String> warnings = new ArrayList<>(answer.warnings());
-        String plan = plan();
-        if (stranded.isEmpty() && subject.kind() != Kind.POD) {
-            warnings.add("whether its members get another node was not checked; " + plan + " says");
+        if (outcomes.isEmpty() && subject.kind() != Kind.POD) {
+            warnings.add(
+                    "whether its members get another node was not checked; " + plan() + " says");
         }
-        stranded.filter(members -> !members.isEmpty())
-                .ifPresent(members ->
-                        warnings.add(
-                                "no other node takes %s now, so %s would be down until a node is uncordoned or added; %s says why"
-                                        .formatted(
-                                                String.join(", ", members),
-                                                members.size() == 1 ? "it" : "they",
-                                                plan)));
+        outcomes.map(DrainOutcomes::warnings).ifPresent(warnings::addAll);
         return warnings;
     }
 

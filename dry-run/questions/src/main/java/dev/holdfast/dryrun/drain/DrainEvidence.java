@@ -58,7 +58,7 @@ final class DrainEvidence {
         return new DrainCheck(
                 check.subject(),
                 check.answer(),
-                check.stranded(),
+                check.outcomes(),
                 check.budgets(),
                 notes,
                 check.findings(),

@@ -132,10 +132,7 @@ public record DrainTable(List<Row> rows, boolean replace) {
 
     private static List<String> drawbacks(DrainCheck check) {
         List<String> drawbacks = new ArrayList<>(check.answer().warnings());
-        check.stranded()
-                .filter(members -> !members.isEmpty())
-                .ifPresent(members ->
-                        drawbacks.add(Wording.names(members) + " would have no node to start on"));
+        check.outcomes().map(DrainOutcomes::warnings).ifPresent(drawbacks::addAll);
         check.inTheWay().forEach(hold -> drawbacks.add(hold.text()));
         return drawbacks;
     }

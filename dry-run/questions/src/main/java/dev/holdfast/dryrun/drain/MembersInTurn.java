@@ -9,15 +9,11 @@ import dev.holdfast.eviction.members.UnfilledMembers;
 import dev.holdfast.eviction.storage.NodeDrain;
 import dev.holdfast.eviction.storage.StorageDrain;
 import dev.holdfast.fit.NodeFit;
-import dev.holdfast.fit.Obstacle;
 import dev.holdfast.fit.Successor;
-import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.replica.DataPins;
 import dev.holdfast.replica.HostData;
-import dev.holdfast.replica.PodLocality;
 import dev.holdfast.replica.UsableNodes;
-import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseNeed;
@@ -25,8 +21,8 @@ import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
-import dev.holdfast.view.rules.RefusingPolicies;
-import dev.holdfast.whatif.PodPlaces;
+import dev.holdfast.whatif.PodOutcome;
+import dev.holdfast.whatif.Simulation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -243,64 +239,31 @@ public record MembersInTurn(
     }
 
     /**
-     * Returns whether a pod finds another node. If no policy, locality or shared volume restricts
-     * it, free room is enough, which spares the full placement.
+     * Returns whether a pod finds another node. Most pods on local disks need no simulation for
+     * that.
      */
     private static boolean hasNode(ClusterView view, PodState pod, Situation situation) {
-        int[] usable =
-                view.matching(
-                        UsableNodes.volumeAffinities(view, pod).stream()
-                                .findFirst()
-                                .orElse(NodeAffinity.ANYWHERE));
-        if (IntStream.of(usable)
-                .noneMatch(
-                        id -> NodeFit.admits(view, pod, Objects.requireNonNull(view.node(id))))) {
-            return false;
-        }
-        NodeFit room = new NodeFit(view);
-        boolean hasOnlyKubernetesRules =
-                !RefusingPolicies.exist(view, pod)
-                        && !PodLocality.isRequired(view, pod)
-                        && VolumeInUse.of(view, pod).isEmpty();
-        return (hasOnlyKubernetesRules
-                        && IntStream.of(usable)
-                                .anyMatch(id ->
-                                        room.fits(pod, Objects.requireNonNull(view.node(id)))))
-                || nodeFor(view, pod, situation).isPresent();
+        NodeAffinity ofVolume =
+                UsableNodes.volumeAffinities(view, pod).stream()
+                        .findFirst()
+                        .orElse(NodeAffinity.ANYWHERE);
+        return IntStream.of(view.matching(ofVolume))
+                        .anyMatch(id ->
+                                NodeFit.admits(view, pod, Objects.requireNonNull(view.node(id))))
+                && nodeFor(view, pod, situation).isPresent();
     }
 
     /**
-     * Returns the node that kube-scheduler is likely to choose for a pod. If all are full, returns
-     * one where it can preempt other pods.
+     * Returns the node that a pod is likely to get, if need be by a preemption that the budgets
+     * allow.
      */
     private static Optional<NodeState> nodeFor(
             ClusterView view, PodState pod, Situation situation) {
-        NodeFit room = new NodeFit(view);
-        PodPlaces places = PodPlaces.of(view, room, pod, situation.now());
-        return places.likely()
-                .or(() ->
-                        places.nodes().stream()
-                                .filter(one ->
-                                        (one.allowedByPolicy()
-                                                        || !(places.decision()
-                                                                instanceof
-                                                                PlacementDecision
-                                                                        .ScoresAndRefusals))
-                                                && one.obstacle()
-                                                        .filter(it ->
-                                                                it.kind() == Obstacle.Kind.Full)
-                                                        .isPresent()
-                                                && !room.victims()
-                                                        .on(
-                                                                pod,
-                                                                one.node(),
-                                                                some ->
-                                                                        situation
-                                                                                .budgets()
-                                                                                .allow(view, some))
-                                                        .isEmpty())
-                                .map(PodPlaces.OfNode::node)
-                                .findFirst());
+        Simulation next = new Simulation(view, situation.surroundings(view), situation.now());
+        PodOutcome outcome = next.outcome(pod, next.places(pod));
+        return outcome instanceof PodOutcome.Preempts preempts && !preempts.withinBudgets()
+                ? Optional.empty()
+                : outcome.host();
     }
 
     /**

@@ -13,7 +13,6 @@ import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
-import dev.holdfast.whatif.Successors;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -26,7 +25,7 @@ import java.util.stream.Stream;
 
 /**
  * Assembles the answer of {@code drain-check} for nodes: the verdict of {@link DrainAssessor}, the
- * members that would find no other node, and the notes for the user. Not thread-safe.
+ * outcomes of the evicted pods, and the notes for the user. Not thread-safe.
  */
 final class NodeChecks {
     /**
@@ -95,11 +94,16 @@ final class NodeChecks {
     Map<String, DrainCheck> all() {
         List<String> nodes = view.nodes().stream().map(NodeState::name).toList();
         long size = view.nodeCount() + running.count();
-        boolean places =
+        boolean ofMembers =
                 nodes.stream().map(running::members).filter(NodeChecks::anyMoves).count() * size
                         <= MOST_LOOKS;
         Map<String, DrainCheck> all = new TreeMap<>();
-        nodes.forEach(node -> all.put(node, of(List.of(node), places, false)));
+        for (String node : nodes) {
+            boolean places =
+                    nodes.size() * size <= MOST_LOOKS
+                            || (ofMembers && anyMoves(running.members(node)));
+            all.put(node, of(List.of(node), places, false));
+        }
         return all;
     }
 
@@ -165,30 +169,13 @@ final class NodeChecks {
                                 replace ? DrainCheck.Kind.REPLACED_NODE : DrainCheck.Kind.NODE,
                                 nodes),
                         BudgetHold.refusing(answer, budgets),
-                        stranded(nodes, members, places),
+                        places
+                                ? Optional.of(assessor.outcomes(nodes))
+                                : Optional.of(DrainOutcomes.NONE).filter(_ -> !anyMoves(members)),
                         budgets,
                         notes,
                         findings);
         return evidence.of(check.with(found.replacedCopies()), members, stopped);
-    }
-
-    /** Returns the members that would find no other node, or empty if that was not checked. */
-    private Optional<List<String>> stranded(
-            List<String> nodes, List<PodState> members, boolean places) {
-        if (!anyMoves(members)) {
-            return Optional.of(List.of());
-        }
-        return places
-                ? Optional.of(
-                        Successors.waitingMembers(view, nodes, situation.now()).stream()
-                                .filter(key ->
-                                        members.stream()
-                                                .noneMatch(pod ->
-                                                        pod.key().equals(key)
-                                                                && assessor.staysPending(pod)
-                                                                        .isPresent()))
-                                .toList())
-                : Optional.empty();
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.presets.discovery.PresetMode;
 import dev.holdfast.presets.facts.DrainConsent;
+import dev.holdfast.presets.facts.NodeAutoscalers;
 import dev.holdfast.presets.facts.RiskAcceptance;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.PresetResources;
@@ -13,6 +14,7 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Unread;
+import dev.holdfast.whatif.Simulation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -229,5 +231,14 @@ public record Situation(
         return judged.policiesOf(pod).isEmpty()
                 ? judging.consent().pause() || RiskAcceptance.isAnnotated(judged, resources, pod)
                 : AcceptedPauses.mayBeDown(judged, pod, now);
+    }
+
+    /**
+     * Returns the budgets and the autoscalers for simulations of a view. The result is for one
+     * thread.
+     */
+    public Simulation.Surroundings surroundings(ClusterView judged) {
+        return new Simulation.Surroundings(
+                budgets, new NodeAutoscalers(judged, resources)::addNodeFor);
     }
 }

@@ -3,6 +3,7 @@ package dev.holdfast.web.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dryrun.drain.DrainCheck;
+import dev.holdfast.dryrun.drain.DrainOutcomes;
 import dev.holdfast.dryrun.lint.Lint;
 import dev.holdfast.dryrun.overview.Overview;
 import dev.holdfast.dryrun.overview.RiskCauses;
@@ -147,7 +148,7 @@ final class HeadlinesTest {
                 new DrainCheck(
                         new DrainCheck.Subject(DrainCheck.Kind.NODE, "a1"),
                         drained,
-                        Optional.of(List.of()),
+                        Optional.of(DrainOutcomes.NONE),
                         List.of(),
                         List.of(),
                         new Lint(List.of()));
