@@ -184,7 +184,9 @@ final class PlanWorkloadsTest {
         assertThat(plan("--lose node=a1")).startsWith("0 Yes:");
         assertThat(plan("--lose node=a1 --lose node=b1")).startsWith("1 No:");
         assertThat(plan("--drain a2")).startsWith("0 Yes:").doesNotContain("zone");
-        assertThat(plan("--drain a1")).startsWith("1 No:");
+        assertThat(plan("--drain a1"))
+                .startsWith("0 Yes: the drain is allowed, but db/m-0 is down meanwhile.");
+        assertThat(plan("--drain a1 --drain b1")).startsWith("1 No:");
     }
 
     @Test

@@ -40,12 +40,12 @@ final class DataPathsTest {
      */
     private static final String TABLE =
             """
-            PVC        OLD     y y y n y D y y y - w y y y y y y
-            PVC        AS_OLD  y y y n y D y y y - w y y y y y y
-            PVC        NEW     y y y n y D D D D - w y y y y y y
-            PVC        CURRENT y y y n y D y y y - w y y y y y y
+            PVC        OLD     y y y y y D y y y - w y y y y y y
+            PVC        AS_OLD  y y y y y D y y y - w y y y y y y
+            PVC        NEW     y y y y y D D D D - w y y y y y y
+            PVC        CURRENT y y y y y D y y y - w y y y y y y
             PVC        BEHIND  n n n n n D n D D - - n n y n n y
-            PVC        UNKNOWN y y y n y D D D D - w y y y y y y
+            PVC        UNKNOWN y y y y y D D D D - w y y y y y y
             SCRATCH    OLD     y y y y y D y y y y - y y y y y y
             SCRATCH    AS_OLD  y y y y y D y y y y - y y y y y y
             SCRATCH    NEW     y y y y y D D y y y - y y y y y y
@@ -64,12 +64,12 @@ final class DataPathsTest {
             BESIDE_PVC CURRENT y y y y y y y y y y - y y D y y D
             BESIDE_PVC BEHIND  D D D D D D n D D D - D D D D D D
             BESIDE_PVC UNKNOWN D D D D D D D D D D - D D D D D D
-            PINNED     OLD     y y y n n D y y n - w y y y y y D
-            PINNED     AS_OLD  y y y n n D y y n - w y y y y y D
-            PINNED     NEW     y y y n n D y D n - w y y y y y D
-            PINNED     CURRENT y y y n n D y y n - w y y y y y D
+            PINNED     OLD     y y y y n D y y n - w y y y y y D
+            PINNED     AS_OLD  y y y y n D y y n - w y y y y y D
+            PINNED     NEW     y y y y n D y D n - w y y y y y D
+            PINNED     CURRENT y y y y n D y y n - w y y y y y D
             PINNED     BEHIND  n n n n n D n D n - - n n y n n D
-            PINNED     UNKNOWN y y y n n D y D n - w y y y y y D
+            PINNED     UNKNOWN y y y y n D y D n - w y y y y y D
             UNPINNED   OLD     y y y n n n y y n - w y y D y y D
             UNPINNED   AS_OLD  y y y n D D y y n - w y y D y y D
             UNPINNED   NEW     D D D D D D y D n - w D D D D D D

@@ -3,12 +3,14 @@ package dev.holdfast.dryrun.plan;
 import dev.holdfast.dryrun.plan.PlacementReview.Refusal;
 import dev.holdfast.fit.Obstacle;
 import dev.holdfast.reason.Reason;
+import dev.holdfast.view.NodeState;
 import dev.holdfast.whatif.PodPlaces;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Lists for a planned pod why each node was refused. Nodes with the same reason are grouped, as in
@@ -22,13 +24,24 @@ final class NodeRefusals {
      * of Kubernetes.
      */
     static List<Refusal> of(PodPlaces places) {
+        return of(places, _ -> true);
+    }
+
+    /**
+     * @param listed tests whether an obstacle on a node counts. That of a node which a pod gets by
+     *     preemption does not
+     */
+    static List<Refusal> of(PodPlaces places, Predicate<NodeState> listed) {
         Map<Refusal, List<String>> found = new LinkedHashMap<>();
         for (PodPlaces.OfNode node : places.nodes()) {
             Optional<Refusal> refusal =
                     places.reasons(node).stream()
                             .findFirst()
                             .map(reason -> refusal(reason, places.message(node, reason)))
-                            .or(() -> node.obstacle().map(NodeRefusals::refusal));
+                            .or(() ->
+                                    node.obstacle()
+                                            .filter(_ -> listed.test(node.node()))
+                                            .map(NodeRefusals::refusal));
             refusal.ifPresent(one ->
                     found.computeIfAbsent(one, _ -> new ArrayList<>()).add(node.node().name()));
         }

@@ -19,6 +19,7 @@ import dev.holdfast.reason.ToDo;
 import dev.holdfast.status.DatabaseHealth;
 import dev.holdfast.status.RemainingService;
 import dev.holdfast.status.Wording;
+import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseNeed;
 import dev.holdfast.view.PodState;
@@ -79,14 +80,16 @@ record PlacementStatus(
         // A drain is only about what it affects. So is any question for a workload that nothing
         // describes.
         Set<String> unrecognized = new TreeSet<>(untouched);
-        unrecognized.removeIf(policy -> !isOnlyDrain() && !isUnrecognized(databases, policy));
+        unrecognized.removeIf(policy -> !isOnlyDrain(scope) && !isUnrecognized(databases, policy));
         unrecognized.forEach(summary::untouched);
         Set<String> policies = new TreeSet<>(asked);
         policies.removeAll(unrecognized);
         if (scope.takesNodes()) {
             policies.stream()
                     .filter(policy -> !untouched.contains(policy))
-                    .forEach(policy -> listWaiting(after, policy));
+                    .map(policy -> listWaiting(after, policy))
+                    .filter(_ -> isOnlyDrain(scope))
+                    .forEach(summary::downAlready);
         }
         Set<String> compared = withFormerPolicies(policies, scope);
         compared.removeAll(unrecognized);
@@ -100,8 +103,8 @@ record PlacementStatus(
                         ? othersAffected(databases, scope, compared)
                         : 0;
         if (spec.lose().isEmpty()) {
-            for (GoalChange goal : goals) {
-                if (isOnlyDrain() && isNoWorse(goal)) {
+            for (GoalChange goal : onceBack(goals, databases, state, compared)) {
+                if (isOnlyDrain(scope) && isNoWorse(goal)) {
                     summary.noteEarlierRisk(goal, goal.before().orElseThrow());
                 } else {
                     judgeGoal(goal, untouched.contains(goal.policy()), summary);
@@ -169,11 +172,33 @@ record PlacementStatus(
                 leftOut);
     }
 
-    private boolean isOnlyDrain() {
+    /** A manifest that names no workload with data leaves the question one about the drain. */
+    private boolean isOnlyDrain(PlanScope scope) {
         return !spec.drain().isEmpty()
                 && spec.lose().isEmpty()
                 && spec.replicas().isEmpty()
-                && !hasManifest;
+                && (!hasManifest || scope.isEverything());
+    }
+
+    /**
+     * Returns the goals as they are once the drained nodes are back, and the members that waited
+     * run there again.
+     */
+    private List<GoalChange> onceBack(
+            List<GoalChange> goals, Databases databases, PlannedState state, Set<String> policies) {
+
+        List<PodState> waiting =
+                WhatIf.leaving(databases.view(), state.scope().drained()).stream()
+                        .filter(objections.drained()::comesBack)
+                        .toList();
+        if (waiting.isEmpty()) {
+            return goals;
+        }
+        ClusterView back =
+                state.placed()
+                        .applyEach(state.scope().drained(), Change.NodePut::new)
+                        .applyEach(waiting, Change.PodPut::new);
+        return GoalChanges.compare(before, databases, state.with(back), policies, state.scope());
     }
 
     /** Whether a goal does not hold without the plan, and is no worse with it. */
@@ -397,7 +422,7 @@ record PlacementStatus(
             Databases databases, PlanScope scope, Set<String> policies, List<GoalChange> goals) {
         if (objections.evictionsAllowed()) {
             objections.note(
-                    "drain-check says yes, because it checks only whether the evictions are allowed. plan also checks that every member gets a node, and that the databases then tolerate the failures that their policies name.");
+                    "drain-check says yes, because it checks only whether the evictions are allowed. plan also checks that the databases afterwards tolerate the failures that their policies name.");
         }
         List<String> lose =
                 scope.drained().stream().map(node -> Domain.NODE_NAME + "=" + node.name()).toList();
@@ -417,12 +442,15 @@ record PlacementStatus(
         } else if (!objections.evictionsAllowed()) {
             objections.note(
                     loss
-                            + "A drain must keep more: the rules for evictions, a node for every member, and every goal afterwards.");
+                            + "A drain must keep more: the rules for evictions, and every goal afterwards.");
         }
     }
 
-    /** Lists the members that are Pending already. A drain or a loss does not place them. */
-    private void listWaiting(ClusterView after, String policy) {
+    /**
+     * Lists the members that are Pending already. A drain or a loss does not place them. Returns
+     * their keys.
+     */
+    private List<String> listWaiting(ClusterView after, String policy) {
         List<String> waiting =
                 after.policy(policy).stream()
                         .flatMap(its -> ManifestAccounts.members(after, its.policy()).stream())
@@ -456,6 +484,7 @@ record PlacementStatus(
                                     : " are Pending, and count")
                             + " as down. A plan without a drain or a loss places Pending members.");
         }
+        return waiting;
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.holdfast.dryrun.plan;
 
+import dev.holdfast.dryrun.drain.DrainOutcomes;
 import dev.holdfast.dryrun.plan.PlacementReview.Verdict;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
@@ -57,6 +58,7 @@ final class PlanObjections {
     private boolean fieldHelps;
     private Optional<Verdict> evictions = Optional.empty();
 
+    private DrainOutcomes drained = DrainOutcomes.NONE;
     private final Set<String> notes = new LinkedHashSet<>();
     private final Set<String> stopped = new TreeSet<>();
     private final Set<String> downtimes = new LinkedHashSet<>();
@@ -257,6 +259,15 @@ final class PlanObjections {
         return List.copyOf(downtimes);
     }
 
+    /** Records what becomes of the pods of a drain. One that waits for its node is no objection. */
+    void drained(DrainOutcomes outcomes) {
+        drained = outcomes;
+    }
+
+    DrainOutcomes drained() {
+        return drained;
+    }
+
     /** Records whether the evictions of a drain are allowed. */
     void evictions(Verdict verdict) {
         evictions = Optional.of(verdict);
@@ -265,11 +276,6 @@ final class PlanObjections {
     /** Whether there is a drain, and its evictions are allowed. */
     boolean evictionsAllowed() {
         return evictions.equals(Optional.of(Verdict.YES));
-    }
-
-    /** Whether the evictions of a drain are refused. */
-    boolean isRefused() {
-        return evictions.equals(Optional.of(Verdict.NO));
     }
 
     /** Adds a remark that does not change the verdict. */

@@ -14,6 +14,7 @@ import dev.holdfast.status.DatabaseHealth;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.manifest.Rollout;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,7 @@ final class PlanSummary {
 
     private final Set<String> aside = new TreeSet<>();
 
+    private final Set<String> downAlready = new HashSet<>();
     private boolean hasEarlierRisks;
 
     /**
@@ -64,6 +66,11 @@ final class PlanSummary {
      */
     void untouched(String policy) {
         untouched.add(policy);
+    }
+
+    /** Records members that are Pending without a drain, too. */
+    void downAlready(List<String> pods) {
+        downAlready.addAll(pods);
     }
 
     /** Records a policy whose goals count, although it has nothing on the drained nodes. */
@@ -175,15 +182,26 @@ final class PlanSummary {
             List<String> ofPresets) {
         noteUnaffected();
         objections.downtimes().forEach(outage -> objections.note("In the drain, " + outage + "."));
+        objections
+                .drained()
+                .warnings()
+                .forEach(warning -> objections.note("In the drain, " + warning + "."));
+        List<String> down = objections.drained().down();
+        List<Member> needingNodes =
+                members.stream()
+                        .filter(member ->
+                                !down.contains(member.name())
+                                        && !downAlready.contains(member.name()))
+                        .toList();
         // The verdict is the worse of those about pods and data.
         objections
                 .verdict()
-                .podsDoubt(members)
+                .podsDoubt(needingNodes)
                 .filter(_ -> hasManifest && objections.verdict().doubts().isEmpty())
                 .ifPresent(objections::podMayNotStart);
         PlanVerdict found = objections.verdict();
         Verdict verdict = found.ofAll();
-        Verdict pods = found.ofPods(members);
+        Verdict pods = found.ofPods(needingNodes);
         boolean probable = found.isProbable();
         List<String> reasons = found.reasons().stream().map(Objection::cause).toList();
         Optional<Objection> own = found.ownDoubtBehindNo().filter(_ -> hasManifest);
@@ -216,10 +234,12 @@ final class PlanSummary {
                 switch (verdict) {
                     case YES ->
                             "Yes: "
-                                    + (hasEarlierRisks
-                                            ? YesClause.NO_WORSE
-                                            : yes.text(lose, members, goals))
-                                    + (objections.downtimes().isEmpty()
+                                    + (!down.isEmpty()
+                                            ? YesClause.leavesDown(down)
+                                            : hasEarlierRisks
+                                                    ? YesClause.noWorse(members)
+                                                    : yes.text(lose, members, goals))
+                                    + (objections.downtimes().isEmpty() || !down.isEmpty()
                                             ? ""
                                             : ", but the drain causes "
                                                     + Wording.count(
@@ -245,7 +265,9 @@ final class PlanSummary {
                     case UNKNOWN ->
                             (probable
                                     ? "Probably: "
-                                            + yes.text(lose, members, goals)
+                                            + (down.isEmpty()
+                                                    ? yes.text(lose, members, goals)
+                                                    : YesClause.leavesDown(down))
                                             + ". But "
                                             + PlanVerdict.NOT_ENFORCED
                                             + (objections.fieldHelps()
@@ -282,7 +304,7 @@ final class PlanSummary {
                 List.of(),
                 Optional.of(pods),
                 data,
-                found.podsDoubt(members),
+                found.podsDoubt(needingNodes),
                 found.dataDoubt(goals).filter(_ -> data.equals(Optional.of(Verdict.UNKNOWN))),
                 Optional.of(true).filter(_ -> probable));
     }

@@ -22,8 +22,10 @@ import java.util.stream.Stream;
 
 /** Judges the evictions of a plan's drain, and adds what speaks against them to the objections. */
 record PlannedEvictions(Situation situation, JudgedPolicies judged, PlanObjections objections) {
-    /** Checks the evictions of a drain as {@code drain-check} does. */
-    void check(Databases databases, PlanScope scope, Set<String> policies) {
+    /**
+     * Checks the evictions of a drain as {@code drain-check} does, and returns who has judged them.
+     */
+    DrainAssessor check(Databases databases, PlanScope scope, Set<String> policies) {
         ClusterView view = databases.view();
         List<String> nodes = scope.drained().stream().map(NodeState::name).toList();
         List<PodState> podsOnNodes = WhatIf.running(view, scope.drained());
@@ -37,20 +39,19 @@ record PlannedEvictions(Situation situation, JudgedPolicies judged, PlanObjectio
                 doubted |= JudgedPolicies.isUnjudged(databases, pod);
             }
         }
-        DrainAssessor.Assessment found =
+        DrainAssessor assessor =
                 new DrainAssessor(
-                                situation,
-                                databases,
-                                false,
-                                left ->
-                                        scope.isEverything()
-                                                ? StorageDrain.ofEverything(left)
-                                                : new StorageDrain(
-                                                        left,
-                                                        policy ->
-                                                                policies.contains(
-                                                                        policy.policy().key())))
-                        .of(nodes, going, scope::has);
+                        situation,
+                        databases,
+                        false,
+                        left ->
+                                scope.isEverything()
+                                        ? StorageDrain.ofEverything(left)
+                                        : new StorageDrain(
+                                                left,
+                                                policy ->
+                                                        policies.contains(policy.policy().key())));
+        DrainAssessor.Assessment found = assessor.of(nodes, going, scope::has);
         List<BudgetHold> budgets = found.budgets();
         EvictionAnswer answer = found.verdict().answer();
         objections.downtimes(answer.outages());
@@ -89,5 +90,6 @@ record PlannedEvictions(Situation situation, JudgedPolicies judged, PlanObjectio
             boolean known = !doubted && situation.everyPod() && situation.unreadLists().isEmpty();
             objections.evictions(answer.allowed() && known ? Verdict.YES : Verdict.UNKNOWN);
         }
+        return assessor;
     }
 }

@@ -1,5 +1,7 @@
 package dev.holdfast.dryrun.plan;
 
+import dev.holdfast.dryrun.drain.DrainAssessor;
+import dev.holdfast.dryrun.drain.DrainOutcomes;
 import dev.holdfast.dryrun.plan.PlacementReview.Member;
 import dev.holdfast.dryrun.plan.PlacementReview.Move;
 import dev.holdfast.dryrun.situation.Situation;
@@ -12,12 +14,15 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.whatif.PodOutcome;
+import dev.holdfast.whatif.Simulation;
 import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -58,22 +63,66 @@ record PlannedMembers(
                 others.add(pod);
             }
         }
-        if (!scope.drained().isEmpty()) {
-            new PlannedEvictions(situation, judged, objections).check(databases, scope, policies);
-        }
-        toPlace.sort(PlacementAnswer.IN_TURN);
-        ClusterView open = WhatIf.drained(view, scope.drained());
+        Optional<DrainAssessor> drain =
+                scope.drained().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(
+                                new PlannedEvictions(situation, judged, objections)
+                                        .check(databases, scope, policies));
+        toPlace.sort(Simulation.ORDER);
+        // A manifest's own pods have other templates, which may fit nowhere after the drain either.
+        boolean mayWait =
+                drain.isPresent() && (applied.objects().isEmpty() || scope.isEverything());
         PlannedPlacement placing =
-                new PlannedPlacement(plan, open, scope.drained(), false, objections);
-        placing.settle(others);
-        for (PodState pod : toPlace) {
-            place(placing, scope, pod);
+                new PlannedPlacement(
+                        plan,
+                        view,
+                        scope.drained(),
+                        mayWait
+                                ? PlannedPlacement.Leaving.DRAINED_FOR_A_WHILE
+                                : PlannedPlacement.Leaving.DRAINED,
+                        objections);
+        placing.evict(evicted, others);
+        toPlace.forEach(pod -> place(placing, scope, pod));
+        if (mayWait) {
+            reportDrain(plan, drain.get(), placing, scope, others);
         }
         tryAnyNode(
                 databases,
                 placing,
                 new PlannedState(placing.view(), plan.copies(), scope, plan.stepLimit()));
         return placing.view();
+    }
+
+    /**
+     * Reports the evicted pods as {@code drain-check} does, and lists those with volumes. A
+     * question about one database names no other pods.
+     */
+    private void reportDrain(
+            Planning plan,
+            DrainAssessor drain,
+            PlannedPlacement placing,
+            PlanScope scope,
+            List<PodState> others) {
+        SortedMap<String, PodOutcome> outcomes = new TreeMap<>(placing.outcomes());
+        MemberRows rows = new MemberRows(plan, placing.view(), objections);
+        for (PodState pod : others) {
+            @Nullable PodOutcome outcome = outcomes.get(pod.key());
+            if (!scope.isEverything()) {
+                outcomes.remove(pod.key());
+            } else if (outcome != null && !pod.claims().isEmpty()) {
+                members.put(
+                        pod.key(),
+                        outcome.host()
+                                .map(node -> rows.started(pod, node.name(), List.of()))
+                                .orElseGet(() ->
+                                        rows.notStarted(
+                                                pod,
+                                                Optional.of(DrainOutcomes.cause(outcome)),
+                                                List.of())));
+            }
+        }
+        objections.drained(drain.outcomes(outcomes));
     }
 
     private void place(PlannedPlacement placing, PlanScope scope, PodState pod) {
@@ -166,27 +215,32 @@ record PlannedMembers(
             ClusterView view,
             PlanScope scope,
             Set<String> policies) {
-        ClusterView open = view;
+        // The volumes of a new pod would be new, and lost with the nodes.
+        List<PodState> stopped =
+                WhatIf.leaving(view, scope.lost()).stream()
+                        .filter(pod -> situation.view().pod(pod.namespace(), pod.name()) != null)
+                        .toList();
         List<PodState> toPlace = new ArrayList<>();
         List<PodState> others = new ArrayList<>();
-        for (PodState pod : WhatIf.leaving(view, scope.lost())) {
-            if (situation.view().pod(pod.namespace(), pod.name()) == null) {
-                continue; // Its volumes would be new, and lost with the nodes.
-            }
-            open = open.apply(new Change.PodPut(Successor.of(view, pod)));
-            if (isPlaced(view, scope, policies, pod)) {
-                toPlace.add(pod);
-            } else {
-                others.add(pod);
+        for (PodState pod : stopped) {
+            boolean judgedPod = isPlaced(view, scope, policies, pod);
+            (judgedPod || (scope.isEverything() && !pod.claims().isEmpty()) ? toPlace : others)
+                    .add(pod);
+            if (!judgedPod) {
                 judged.doubt(databases, scope, pod);
             }
         }
-        toPlace.sort(PlacementAnswer.IN_TURN);
+        toPlace.sort(Simulation.ORDER);
         PlannedPlacement placing =
-                new PlannedPlacement(plan, open, scope.lost(), true, new PlanObjections());
-        placing.settle(others);
+                new PlannedPlacement(
+                        plan,
+                        view,
+                        scope.lost(),
+                        PlannedPlacement.Leaving.LOST,
+                        new PlanObjections());
+        placing.evict(stopped, others);
         for (PodState pod : toPlace) {
-            members.put(pod.key(), placing.member(pod.namespace(), pod.name()));
+            members.put(pod.key(), placing.member(pod.namespace(), pod.name(), false));
         }
     }
 

@@ -270,7 +270,7 @@ final class PlannedWorkloads {
 
     private static List<Member> place(PlannedPlacement placing, PlannedWorkload workload) {
         return workload.pods().stream()
-                .map(pod -> placing.member(pod.namespace(), pod.name()))
+                .map(pod -> placing.member(pod.namespace(), pod.name(), false))
                 .toList();
     }
 
@@ -306,7 +306,13 @@ final class PlannedWorkloads {
             }
         }
         return new PlannedPlacement(
-                plan, with, scope.drainedOrLost(), !scope.lost().isEmpty(), own);
+                plan,
+                with,
+                scope.drainedOrLost(),
+                scope.lost().isEmpty()
+                        ? PlannedPlacement.Leaving.DRAINED
+                        : PlannedPlacement.Leaving.LOST,
+                own);
     }
 
     /** Objects if a pod that keeps its node does not run there. No goal would reveal that. */

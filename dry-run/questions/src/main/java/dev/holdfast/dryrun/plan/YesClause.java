@@ -25,7 +25,19 @@ record YesClause(
         List<String> outages,
         Set<String> uncovered,
         List<String> withData) {
-    static final String NO_WORSE = "every member has a node, and the drain makes no goal worse";
+    /** Returns the clause for a drain beside goals that do not hold already. */
+    static String noWorse(List<Member> members) {
+        return (members.stream().anyMatch(one -> one.change() == Move.NONE)
+                        ? ""
+                        : "every member has a node, and ")
+                + "the drain makes no goal worse";
+    }
+
+    /** Returns the clause for a drain during which some pods do not run. */
+    static String leavesDown(List<String> pods) {
+        return "the drain is allowed, but %s %s down meanwhile"
+                .formatted(Wording.names(pods), pods.size() == 1 ? "is" : "are");
+    }
 
     /** Names lost domains for people, such as "zone a and node b1". */
     static String named(List<String> lose) {

@@ -60,11 +60,12 @@ final class DrainReviewTest extends Planned {
 
         Status status = ofAll(List.of("a1"), List.of());
 
-        assertThat(status.verdict()).isEqualTo(Verdict.NO);
+        assertThat(status.verdict()).isEqualTo(Verdict.YES);
         assertThat(status.evictions()).hasValue(Verdict.YES);
         assertThat(status.summary())
-                .startsWith("No: after the drain, db/db-0 stays down until a1 is back;");
-        assertThat(PlacementText.of(status).text().lines()).contains("  kubectl uncordon a1");
+                .isEqualTo("Yes: the drain is allowed, but db/db-0 is down meanwhile.");
+        assertThat(status.members().getFirst().because())
+                .contains("no remaining node can attach its volumes");
     }
 
     @Test
@@ -75,11 +76,15 @@ final class DrainReviewTest extends Planned {
 
         assertThat(status.evictions()).hasValue(Verdict.NO);
         assertThat(status.summary()).startsWith("No: the drain would not be safe");
-        assertThat(status.notes()).singleElement().asString().startsWith("db/db-2 is Pending");
+        assertThat(status.notes())
+                .noneMatch(note -> note.contains("drain-check says yes"))
+                .first()
+                .asString()
+                .startsWith("db/db-2 is Pending");
     }
 
     @Test
-    void theLossAndTheDrainOfAZoneSayWhyTheyDiffer() {
+    void aZoneWhoseLossIsSurvivedMayBeDrained() {
         String[] nodes = {"a1", "a2", "a3", "b1", "b2", "b3", "c1", "c2", "c3"};
         cluster =
                 new SmallCluster("db")
@@ -97,8 +102,9 @@ final class DrainReviewTest extends Planned {
 
         assertThat(lost.verdict()).isEqualTo(Verdict.YES);
         assertThat(lost.notes()).singleElement().asString().contains("a second one afterwards");
-        assertThat(drained.verdict()).isEqualTo(Verdict.NO);
-        assertThat(drained.notes().getLast()).contains("plan --lose", "belongs to no zone");
+        assertThat(drained.summary())
+                .isEqualTo(
+                        "Yes: the drain is allowed, but db/db-0, db/db-1, db/db-2 are down meanwhile.");
     }
 
     @Test

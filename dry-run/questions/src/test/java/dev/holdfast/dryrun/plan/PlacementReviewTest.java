@@ -72,7 +72,7 @@ final class PlacementReviewTest extends Planned {
 
         assertThat(status.summary())
                 .startsWith(
-                        "No: db/db-2 has no node; not on c1: the node has too little cpu left. There is 1 more reason.");
+                        "No: db/db-2 has no node; not on c1: the node has too little cpu left; after maxWait it may start on a1, a2, b1. There is 1 more reason.");
         assertThat(status.members().getLast().refused())
                 .filteredOn(refusal -> refusal.nodes().contains("c1"))
                 .singleElement()
