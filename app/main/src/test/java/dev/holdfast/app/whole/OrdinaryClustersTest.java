@@ -47,7 +47,7 @@ final class OrdinaryClustersTest extends Asked {
                                         "Running"))) {
             assertThat(ask(scaled, "waves a1 b1"))
                     .startsWith("0 2 nodes may be drained in 2 waves")
-                    .contains("until the autoscaler adds one");
+                    .contains("until an autoscaler adds a node");
         }
     }
 

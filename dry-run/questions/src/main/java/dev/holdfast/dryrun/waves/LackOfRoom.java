@@ -1,11 +1,19 @@
 package dev.holdfast.dryrun.waves;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.members.Recreation;
-import dev.holdfast.presets.facts.NodeAutoscalers;
-import dev.holdfast.status.Wording;
+import dev.holdfast.placement.nodes.Lazy;
+import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
+import dev.holdfast.whatif.PodOutcome;
+import dev.holdfast.whatif.Simulation;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Decides whether a pod may be evicted although no other node has room for it. It may if a node
@@ -18,12 +26,23 @@ import java.util.List;
 final class LackOfRoom {
     private final Situation situation;
     private final PodShapes shapes;
-    private final NodeAutoscalers autoscalers;
+    private final Simulation.Surroundings surroundings;
+
+    /** The outcomes of each node's drain on its own, by the node's name. */
+    private final Map<String, Map<String, PodOutcome>> alone = new HashMap<>();
+
+    private final Supplier<Integer> lowestPriority;
 
     LackOfRoom(Situation situation, PodShapes shapes) {
         this.situation = situation;
         this.shapes = shapes;
-        this.autoscalers = new NodeAutoscalers(shapes.view(), situation.resources());
+        this.surroundings = situation.surroundings(shapes.view());
+        this.lowestPriority =
+                new Lazy<>(() ->
+                        shapes.view().allPods().stream()
+                                .mapToInt(pod -> pod.needs().priority().value())
+                                .min()
+                                .orElse(0));
     }
 
     /**
@@ -33,7 +52,7 @@ final class LackOfRoom {
     boolean isHarmless(PodState pod, int nodes) {
         return (nodes == 1 && isAccepted(pod))
                 || (nodes <= Math.max(1, shapes.view().nodeCount() / 10)
-                        && autoscalers.addNodeFor(pod));
+                        && surroundings.getsNewNode().test(pod));
     }
 
     boolean isAccepted(PodState pod) {
@@ -44,23 +63,31 @@ final class LackOfRoom {
     boolean waits(PodState pod) {
         return Recreation.of(shapes.view(), pod) != Recreation.AT_ONCE
                 || !(shapes.fitsElsewhere(pod)
-                        || autoscalers.addNodeFor(pod)
-                        || shapes.preemptsElsewhere(pod));
+                        || surroundings.getsNewNode().test(pod)
+                        || preemption(pod).isPresent());
     }
 
-    /** Returns a clause about the waiting pods of a wave that depend on an autoscaler. */
-    List<String> warnings(List<PodState> waiting) {
-        List<String> keys =
-                waiting.stream()
-                        .filter(autoscalers::addNodeFor)
-                        .map(PodState::key)
-                        .sorted()
-                        .toList();
-        return keys.isEmpty()
-                ? List.of()
-                : List.of(
-                        "no other node has free capacity for "
-                                + Wording.names(keys)
-                                + " until the autoscaler adds one");
+    /**
+     * Returns how a pod gets room when only its node is drained, if that is by a preemption which
+     * the budgets allow.
+     */
+    Optional<PodOutcome.Preempts> preemption(PodState pod) {
+        if (pod.needs().priority().value() <= lowestPriority.get() || shapes.isTied(pod)) {
+            return Optional.empty();
+        }
+        ClusterView view = shapes.view();
+        Map<String, PodOutcome> outcomes =
+                alone.computeIfAbsent(
+                        pod.node().orElseThrow(),
+                        node ->
+                                Simulation.ofDrain(
+                                        view,
+                                        List.of(requireNonNull(view.node(node))),
+                                        surroundings,
+                                        situation.now()));
+        return outcomes.get(pod.key()) instanceof PodOutcome.Preempts preempts
+                        && preempts.withinBudgets()
+                ? Optional.of(preempts)
+                : Optional.empty();
     }
 }

@@ -2,7 +2,6 @@ package dev.holdfast.dryrun.waves;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.PodLocality;
@@ -58,14 +57,13 @@ final class PodShapes {
 
     private final ClusterView view;
     private final NodeFit unchanged;
-    private final DisruptionBudgets budgets;
+
     private final Map<Place, int[]> places = new HashMap<>();
     private final Map<List<Object>, Shape> shapes = new HashMap<>();
     private final Map<String, Shape> byPod = new HashMap<>();
     private final Map<String, Boolean> withRoom = new HashMap<>();
 
-    PodShapes(ClusterView view, DisruptionBudgets budgets) {
-        this.budgets = budgets;
+    PodShapes(ClusterView view) {
         this.view = view;
         this.unchanged = new NodeFit(view);
     }
@@ -145,21 +143,6 @@ final class PodShapes {
                             .anyMatch(node ->
                                     unchanged.hasRoom(pod, node) && unchanged.isApart(pod, node));
                 });
-    }
-
-    /** Whether it gets another node at the cost of pods with a lower priority. */
-    boolean preemptsElsewhere(PodState pod) {
-        return otherNodes(pod)
-                .anyMatch(node ->
-                        unchanged.isApart(pod, node)
-                                && !unchanged
-                                        .victims()
-                                        .on(pod, node, this::mayBePreempted)
-                                        .isEmpty());
-    }
-
-    boolean mayBePreempted(List<PodState> victims) {
-        return budgets.allow(view, victims);
     }
 
     private Stream<NodeState> otherNodes(PodState pod) {

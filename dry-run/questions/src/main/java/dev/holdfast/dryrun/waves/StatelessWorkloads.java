@@ -34,7 +34,7 @@ public final class StatelessWorkloads {
     private final Map<String, List<String>> byNode;
 
     public StatelessWorkloads(Situation situation, Databases databases) {
-        this(situation, new PodShapes(databases.view(), situation.budgets()));
+        this(situation, new PodShapes(databases.view()));
     }
 
     StatelessWorkloads(Situation situation, PodShapes shapes) {

@@ -1,5 +1,7 @@
 package dev.holdfast.dryrun.waves;
 
+import dev.holdfast.dryrun.drain.StoppedApplications;
+import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.AcceptedPauses;
 import dev.holdfast.eviction.members.SharedDisks;
 import dev.holdfast.eviction.storage.JointDrain;
@@ -36,11 +38,12 @@ final class WaveDraft {
             LackOfRoom lacks,
             ClusterServices services,
             StatelessWorkloads workloads,
+            StoppedApplications applications,
             int max,
             boolean budgets) {
 
         Rules withoutBudgets() {
-            return new Rules(none, shapes, lacks, services, workloads, max, false);
+            return new Rules(none, shapes, lacks, services, workloads, applications, max, false);
         }
     }
 
@@ -77,13 +80,7 @@ final class WaveDraft {
      */
     List<String> warnings() {
         List<String> ofData = warned ? with(rules.none, nodes).answer().warnings() : List.of();
-        return Stream.of(
-                        ofData,
-                        room.warnings(),
-                        rules.lacks.warnings(waiting()),
-                        rules.workloads.warnings(names))
-                .flatMap(List::stream)
-                .toList();
+        return Stream.of(ofData, rules.workloads.warnings(names)).flatMap(List::stream).toList();
     }
 
     private static JointDrain.Step with(JointDrain drain, List<CandidateNode> more) {
@@ -149,6 +146,12 @@ final class WaveDraft {
                 learn(more.getFirst(), disks.database());
             }
             return Optional.of(new WaveBlocker.SameGroup(disks));
+        }
+        for (PodState member : step.stopping()) {
+            EvictionAnswer alone = rules.applications.of(member, member.node().stream().toList());
+            if (!alone.allowed()) {
+                return Optional.of(new WaveBlocker.Data(alone, false));
+            }
         }
         Optional<PodState> podWithoutRoom = room.take(more, step.stopping());
         if (podWithoutRoom.isPresent()) {

@@ -5,6 +5,7 @@ import dev.holdfast.eviction.members.DrainedPods;
 import dev.holdfast.eviction.members.Recreation;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.view.PodState;
+import dev.holdfast.whatif.PodOutcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,7 +22,8 @@ import java.util.stream.Collectors;
 
 /**
  * Checks that the nodes which stay have room for the pods that one wave evicts. It packs the pods
- * first-fit, the hardest first, and undoes its changes if one does not fit.
+ * first-fit, the hardest first, and undoes its changes if one does not fit. That is only a
+ * proposal, fast enough for the search: {@link WaveOutcomes} has the simulation confirm it.
  *
  * <p>Some pods may stay Pending until their node is back: a pod that no other node could ever take,
  * such as one with a local volume, and a member that its database can do without, unless only the
@@ -66,7 +68,7 @@ final class WavePacking {
     private final Map<Shape, Integer> skippedNodes = new HashMap<>();
 
     private final List<PodState> waiting = new ArrayList<>();
-    private final List<PodState> preempting = new ArrayList<>();
+
     private final Deque<Runnable> undo = new ArrayDeque<>();
 
     WavePacking(PodShapes shapes, LackOfRoom lacks) {
@@ -78,16 +80,6 @@ final class WavePacking {
     /** The pods that stay down until their nodes are back. */
     List<PodState> waiting() {
         return waiting;
-    }
-
-    /** Sentences about the pods that take the room of others. */
-    List<String> warnings() {
-        return preempting.stream()
-                .map(pod ->
-                        "no other node has free capacity for "
-                                + pod.key()
-                                + ", so it preempts pods of a lower priority")
-                .toList();
     }
 
     /**
@@ -201,24 +193,17 @@ final class WavePacking {
      * larger wave is not worth other pods' room.
      */
     private boolean preempt(Mover mover) {
-        if (down.cardinality() > 1 || mover.mayWait) {
-            return false;
-        }
-        for (int id : mover.shape.nodes) {
-            List<PodState> victims =
-                    down.get(id) || !fit.isApart(mover.pod, shapes.node(id))
-                            ? List.of()
-                            : fit.victims().on(mover.pod, shapes.node(id), shapes::mayBePreempted);
-            if (!victims.isEmpty()) {
-                victims.forEach(fit::remove);
-                undo.push(() -> victims.forEach(victim -> put(victim, id)));
-                preempting.add(mover.pod);
-                undo.push(preempting::removeLast);
-                host(mover, id);
-                return true;
-            }
-        }
-        return false;
+        Optional<PodOutcome.Preempts> preemption =
+                down.cardinality() > 1 || mover.mayWait
+                        ? Optional.empty()
+                        : lacks.preemption(mover.pod);
+        preemption.ifPresent(its -> {
+            int id = shapes.view().nodeId(its.node().name());
+            its.victims().forEach(fit::remove);
+            undo.push(() -> its.victims().forEach(victim -> put(victim, id)));
+            host(mover, id);
+        });
+        return preemption.isPresent();
     }
 
     private void host(Mover mover, int host) {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.dryrun.drain.DrainAssessor;
 import dev.holdfast.dryrun.drain.DrainCheck;
+import dev.holdfast.dryrun.drain.DrainOutcomes;
 import dev.holdfast.dryrun.drain.DrainSteps;
 import dev.holdfast.dryrun.drain.LostCopy;
 import dev.holdfast.dryrun.drain.NodePods;
@@ -11,16 +12,14 @@ import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.waves.Waves.Blocked;
 import dev.holdfast.dryrun.waves.Waves.Wave;
 import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.members.AcceptedPauses;
 import dev.holdfast.eviction.members.DrainedPods;
-import dev.holdfast.eviction.members.GuardedRoles;
 import dev.holdfast.eviction.members.UnfilledMembers;
-import dev.holdfast.policy.Domain;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.storage.StorageHabit;
 import java.util.ArrayList;
@@ -34,6 +33,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the answer of {@code holdfast waves}. It sets aside the nodes that cannot be drained
@@ -52,7 +52,7 @@ final class WavePlanner {
 
     private final WaveDraft.Rules rules;
     private final StoppedVolumes stoppedVolumes;
-    private final Map<String, Long> openNodes;
+    private final WaveOutcomes outcomes;
     private final List<LostCopy> lost = new ArrayList<>();
 
     /** By node name, what keeps the node from being drained even alone. */
@@ -65,10 +65,11 @@ final class WavePlanner {
         this.view = databases.view();
 
         this.stoppedVolumes = new StoppedVolumes(view);
-        this.openNodes = countOpen(view.nodes().stream());
+
         this.assessor = new DrainAssessor(situation, databases, options.replace());
 
-        PodShapes shapes = new PodShapes(view, situation.budgets());
+        this.outcomes = new WaveOutcomes(view, assessor);
+        PodShapes shapes = new PodShapes(view);
         LackOfRoom lacks = new LackOfRoom(situation, shapes);
         this.budgets = new WaveBudgets(view, assessor.holds(), situation.budgets(), lacks::waits);
         this.rules =
@@ -78,6 +79,7 @@ final class WavePlanner {
                         lacks,
                         new ClusterServices(view),
                         new StatelessWorkloads(situation, shapes),
+                        assessor.applications(),
                         options.max(),
                         true);
         this.candidates =
@@ -252,9 +254,39 @@ final class WavePlanner {
                     drafts.remove(i + 1);
                 }
             }
-            waves.add(wave(draft, border));
+            confirm(draft, border, waves);
         }
         return waves;
+    }
+
+    /**
+     * Adds a wave. If the simulation leaves a member Pending that its database needs, that member's
+     * node goes in a wave of its own.
+     */
+    private void confirm(WaveDraft draft, Optional<WaveBlocker> border, List<Wave> waves) {
+        @Nullable PodState stuck =
+                draft.nodes().size() > 1 ? outcomes.unconfirmed(draft).orElse(null) : null;
+        WaveDraft own = new WaveDraft(rules);
+        WaveDraft rest = new WaveDraft(rules);
+        if (stuck != null
+                && own.add(draft.nodes().stream().filter(node -> stuck.isOn(node.name())).toList())
+                        .isEmpty()
+                && outcomes.unconfirmed(own).isEmpty()
+                && rest.add(
+                                draft.nodes().stream()
+                                        .filter(node -> !stuck.isOn(node.name()))
+                                        .toList())
+                        .isEmpty()) {
+            waves.add(
+                    wave(
+                            own,
+                            Optional.of(
+                                    new WaveBlocker.NoRoom(
+                                            stuck.key(), AcceptedPauses.remedy(view, stuck)))));
+            confirm(rest, border, waves);
+        } else {
+            waves.add(wave(draft, border));
+        }
     }
 
     /** Describes a finished wave, with its warnings. */
@@ -279,6 +311,7 @@ final class WavePlanner {
                                 .map(hold ->
                                         hold.isOnDeadNode() ? hold.textWithRemedy() : hold.text())
                                 .forEach(warnings::add));
+        outcomes.of(draft).map(DrainOutcomes::warnings).ifPresent(warnings::addAll);
         Wave wave =
                 new Wave(
                         names.stream().sorted().toList(),
@@ -290,7 +323,7 @@ final class WavePlanner {
                                 .toList(),
                         keys(draft.nodes().stream().flatMap(node -> node.members().stream())),
                         keys(draft.nodes().stream().flatMap(node -> node.leaders().stream())),
-                        keys(Stream.concat(draft.waiting().stream(), waitingForZones(draft))),
+                        outcomes.waiting(draft),
                         List.copyOf(warnings),
                         List.of(),
                         together.replacedCopies(),
@@ -300,30 +333,6 @@ final class WavePlanner {
 
     private static List<String> keys(Stream<PodState> pods) {
         return pods.map(PodState::key).distinct().sorted().toList();
-    }
-
-    /**
-     * Returns the members that stay Pending because the wave takes all nodes of their zone. An
-     * enforced policy keeps a member in its zone, unless its database is down without it.
-     */
-    private Stream<PodState> waitingForZones(WaveDraft draft) {
-        Map<String, Long> going =
-                countOpen(draft.nodes().stream().map(node -> requireNonNull(view.node(node.id()))));
-        return draft.nodes().stream()
-                .filter(node ->
-                        going.getOrDefault(node.zone(), 0L)
-                                .equals(openNodes.getOrDefault(node.zone(), 0L)))
-                .flatMap(node -> node.evicted().stream())
-                .filter(pod -> !GuardedRoles.enforcing(view, pod).isEmpty() && !draft.needs(pod));
-    }
-
-    /** By zone, how many of these nodes take pods. */
-    private static Map<String, Long> countOpen(Stream<NodeState> nodes) {
-        return nodes.filter(node -> node.ready() && node.schedulable())
-                .collect(
-                        Collectors.groupingBy(
-                                node -> node.labels().getOrDefault(Domain.ZONE.key(), ""),
-                                Collectors.counting()));
     }
 
     /**
@@ -353,6 +362,10 @@ final class WavePlanner {
         }
         if (waves.size() > 1 && rules.none().hasCopies()) {
             notes.add("Also wait until the storage system has rebuilt the copies of all volumes.");
+        }
+        if (outcomes.hasEstimates()) {
+            notes.add(
+                    "The cluster is large, so the pods that stay Pending are only estimated for some waves. holdfast drain-check NODE simulates a node.");
         }
         DrainCheck.unreadBudgets(situation).ifPresent(notes::add);
         List<String> policies =

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -231,6 +232,9 @@ final class WavesTest {
                         Wave 1: 3 nodes in zone a, with 3 members
                           a1 a2 a3
                           Pods that stay Pending during the wave: db/db-0, db/db-1, db/db-2
+                          warning: no other node takes db/db-0, db/db-1, db/db-2 now, so they would be
+                            down until a node is uncordoned or added (no remaining node can attach its
+                            volumes)
                           Not together with wave 2: HF4001: db/db\
                         """);
         assertThat(answer.waves().getLast().border()).isEmpty();
@@ -498,7 +502,10 @@ final class WavesTest {
         web(cluster, "web-y", "a2", 0);
 
         assertThat(waves(cluster).waves())
-                .map(wave -> String.join("", wave.warnings()))
+                .map(wave ->
+                        wave.warnings().stream()
+                                .filter(it -> it.contains("db/web"))
+                                .collect(Collectors.joining()))
                 .containsExactly(
                         "all pods of db/web are in this wave; holdfast drain evicts the last once another is Ready, but kubectl drain needs a PodDisruptionBudget for that",
                         "",
