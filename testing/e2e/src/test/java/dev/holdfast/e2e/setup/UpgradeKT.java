@@ -18,13 +18,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,10 +43,9 @@ class UpgradeKT {
     private static final int RACES = 20;
     private static final int DATABASES = 8;
     private static final int ROUNDS = 3;
-    private static final Pattern YAML_BLOCK = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL);
 
-    /** The namespace of the policies in the guides for databases. */
-    private static final String GUIDES = "db";
+    /** The namespace of the example policies. */
+    private static final String EXAMPLES = "db";
 
     private final Cluster cluster;
     private final List<String> a;
@@ -76,8 +75,8 @@ class UpgradeKT {
         Installed old =
                 Installed.oneOf(
                         cluster, sources.resolve("manifests/install").toString(), command(sources));
-        cluster.kubectl("create", "namespace", GUIDES).orThrow();
-        old.apply(GUIDES, policiesOfGuides(sources));
+        cluster.kubectl("create", "namespace", EXAMPLES).orThrow();
+        old.apply(EXAMPLES, examplePolicies(sources));
         old.enforce(running, names("db", DATABASES));
         old.enforce(pending, names("race", RACES));
         old.enforce(pending, List.of("before", "after"));
@@ -113,7 +112,7 @@ class UpgradeKT {
 
     /** The status goes first, so that it is the new instance's. */
     private void acceptsTheOldPolicies(Installed upgraded) {
-        cluster.kubectl("get", "dpp", "-n", GUIDES, "-o=name")
+        cluster.kubectl("get", "dpp", "-n", EXAMPLES, "-o=name")
                 .orThrow()
                 .output()
                 .lines()
@@ -122,21 +121,23 @@ class UpgradeKT {
                                         "patch",
                                         policy,
                                         "-n",
-                                        GUIDES,
+                                        EXAMPLES,
                                         "--subresource=status",
                                         "--type=merge",
                                         "-p={\"status\":null}")
                                 .orThrow());
-        upgraded.awaitCondition(GUIDES, "Accepted", true);
+        upgraded.awaitCondition(EXAMPLES, "Accepted", true);
     }
 
-    private static String policiesOfGuides(Path sources) throws IOException {
-        return YAML_BLOCK
-                .matcher(Files.readString(sources.resolve("docs/how-to/databases.md")))
-                .results()
-                .map(block -> block.group(1))
-                .filter(yaml -> yaml.contains("kind: DataPlacementPolicy"))
-                .collect(Collectors.joining("---\n"));
+    private static String examplePolicies(Path sources) throws IOException {
+        List<String> policies = new ArrayList<>();
+        try (Stream<Path> files = Files.list(sources.resolve("manifests/examples/policies"))) {
+            for (Path file :
+                    files.filter(it -> it.toString().endsWith(".yaml")).sorted().toList()) {
+                policies.add(Files.readString(file));
+            }
+        }
+        return String.join("---\n", policies);
     }
 
     private void eachRefusesWhatTheOtherHasPromised(HookCaller old, HookCaller upgraded) {
