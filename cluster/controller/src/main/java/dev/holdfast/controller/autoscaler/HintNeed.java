@@ -5,7 +5,6 @@ import dev.holdfast.autoscaling.NodeRemoval;
 import dev.holdfast.autoscaling.RoomBesideCopies;
 import dev.holdfast.controller.report.PolicyReports;
 import dev.holdfast.eviction.Exemption;
-import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.eviction.members.GuardedRoles;
 import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.guard.PodsByNode;
@@ -85,7 +84,7 @@ enum HintNeed {
         if (room != null && room.objection(pods.onEach(room.nodesToList())).isPresent()) {
             return NEEDED;
         }
-        if (guarded && !Eviction.of(view, pod, PodAction.MOVE, now).allowed()) {
+        if (guarded && !GuardedRoles.of(view, pod, PodAction.MOVE, now).allowed()) {
             return mayMoveToNewNode(view, pod, node, now) ? UNTIL_NEW_NODE : NEEDED;
         }
         @Nullable NodeRemoval removal = NodeRemoval.of(view, pod, now).orElse(null);
@@ -105,7 +104,7 @@ enum HintNeed {
         // No real node has a space in its name.
         String name = "new " + node.name();
         return !UsableNodes.volumesFixNode(view, pod)
-                && Eviction.of(
+                && GuardedRoles.of(
                                 view.withNodes(
                                         List.of(NodeState.ready(name, node.labelsFor(name)))),
                                 pod,

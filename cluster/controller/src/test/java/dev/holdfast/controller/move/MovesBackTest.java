@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.controller.move.Story.Eviction;
 import dev.holdfast.move.Move;
 import dev.holdfast.policy.WellKnown;
-import dev.holdfast.testkit.CreatedPods;
 import dev.holdfast.view.Change;
+import dev.holdfast.view.DatabaseFacts;
+import dev.holdfast.view.DiskFacts;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Schedulers;
+import dev.holdfast.view.database.AcceptedRisks;
 import dev.holdfast.view.database.PodCreator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -98,7 +101,22 @@ class MovesBackTest {
     }
 
     private void createPodsBy(PodCreator operator) {
-        story.put(new Change.FactsPut("db", CreatedPods.by(operator, "db-0", "db-1", "db-2")));
+        Map<String, PodCreator> creators =
+                Map.of("db-0", operator, "db-1", operator, "db-2", operator);
+        var needs =
+                new DatabaseFacts.Needs(
+                        Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), creators);
+        story.put(
+                new Change.FactsPut(
+                        "db",
+                        new DatabaseFacts(
+                                DatabaseFacts.NONE.signs(),
+                                needs,
+                                Map.of(),
+                                Set.of(),
+                                AcceptedRisks.NONE,
+                                Set.of(),
+                                DiskFacts.NONE)));
     }
 
     @Test
