@@ -5,23 +5,19 @@ import static java.util.Objects.requireNonNull;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Occupant;
 import dev.holdfast.fit.Successor;
-import dev.holdfast.placement.NodeFilter;
-import dev.holdfast.placement.Placement;
-import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.replica.UsableNodes;
-import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
+import dev.holdfast.whatif.ListedNodes;
+import dev.holdfast.whatif.NextNodes;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,8 +48,6 @@ public final class Descheduling {
     /** Limits the lists of pods for one eviction. Among more nodes, one is assumed to have room. */
     private static final int MAX_BETTER_NODES = 8;
 
-    private static final int REFUSED = -1;
-
     private final ClusterView view;
     private final PodState pod;
     private final List<NodeState> betterNodes;
@@ -83,9 +77,8 @@ public final class Descheduling {
                 || !NodeFit.admits(view, successor, home)) {
             return Optional.empty();
         }
-        Map<String, Integer> scores =
-                scores(view.apply(new Change.PodPut(successor)), successor, now);
-        int atHome = scores.getOrDefault(home.name(), REFUSED);
+        Map<String, Integer> scores = NextNodes.after(view, pod, now).scores();
+        int atHome = scores.getOrDefault(home.name(), -1);
         List<NodeState> better =
                 scores.entrySet().stream()
                         .filter(score -> score.getValue() > atHome)
@@ -96,28 +89,6 @@ public final class Descheduling {
         return steered && better.size() <= MAX_BETTER_NODES
                 ? Optional.of(new Descheduling(view, pod, better))
                 : Optional.empty();
-    }
-
-    /** Returns the extender's score for each node that kube-scheduler may offer, by name. */
-    private static Map<String, Integer> scores(ClusterView view, PodState pod, Instant now) {
-        int[] offered =
-                IntStream.of(view.matching(pod.constraints().affinity()))
-                        .filter(id -> NodeFit.admits(view, pod, requireNonNull(view.node(id))))
-                        .toArray();
-        PlacementDecision decision = Placement.decide(view, pod, now);
-        byte[] points = new byte[offered.length];
-        byte[] verdicts = new byte[offered.length];
-        decision.scorer().scores(offered, points);
-        if (decision instanceof PlacementDecision.ScoresAndRefusals(_, NodeFilter refusals)) {
-            refusals.verdicts(offered, verdicts);
-        }
-        Map<String, Integer> scores = new HashMap<>();
-        for (int i = 0; i < offered.length; i++) {
-            scores.put(
-                    requireNonNull(view.node(offered[i])).name(),
-                    verdicts[i] == NodeFilter.ALLOWED ? (int) points[i] : REFUSED);
-        }
-        return scores;
     }
 
     /** Returns the nodes whose pods {@link #objection} needs. */

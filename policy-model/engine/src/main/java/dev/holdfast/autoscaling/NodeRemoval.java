@@ -2,10 +2,8 @@ package dev.holdfast.autoscaling;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Occupant;
 import dev.holdfast.fit.Successor;
-import dev.holdfast.placement.NodeFilter;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.goals.PlaceValue;
 import dev.holdfast.policy.Goal;
@@ -21,6 +19,8 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.StatefulSetState;
+import dev.holdfast.whatif.ListedNodes;
+import dev.holdfast.whatif.NextNodes;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -30,7 +30,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -202,22 +201,13 @@ public final class NodeRemoval {
                 .filter(other -> !Collections.disjoint(groups, policy.groupKeysOf(other)));
     }
 
-    /**
-     * Returns the nodes that Holdfast allows a new pod, and that would take it if they were empty.
-     */
     private Stream<NodeState> allowedNodes(ClusterView state, PodState pending) {
-        NodeFilter filter = Placement.decide(state, pending, now).objections();
-        int[] ids = view.matching(pending.constraints().affinity());
         // Each attempt begins elsewhere, so that the autoscaler's retries find a node with room.
-        int start =
-                ids.length > MAX_TARGETS
-                        ? new SplittableRandom(now.getEpochSecond()).nextInt(ids.length)
+        int seed =
+                state.nodeCount() > MAX_TARGETS
+                        ? new SplittableRandom(now.getEpochSecond()).nextInt(state.nodeCount())
                         : 0;
-        return IntStream.range(0, ids.length)
-                .map(i -> ids[(start + i) % ids.length])
-                .filter(id -> state.node(id) != null && filter.refusal(id).isEmpty())
-                .mapToObj(id -> requireNonNull(state.node(id)))
-                .filter(node -> NodeFit.admits(state, pending, node));
+        return new NextNodes(state, pending, now).allowed(seed);
     }
 
     /** Describes a goal that holds with the member on its own node, and not on another. */

@@ -14,6 +14,7 @@ import dev.holdfast.replica.PodLocality;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
+import dev.holdfast.whatif.ListedNodes;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;

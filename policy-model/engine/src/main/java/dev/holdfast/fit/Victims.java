@@ -75,7 +75,7 @@ public final class Victims {
     }
 
     /** Whether one pod counts as a possible victim of another. */
-    static boolean mayYield(ClusterView view, PodState victim, PodState pod) {
+    public static boolean mayYield(ClusterView view, PodState victim, PodState pod) {
         return pod.needs().priority().displaces(victim.needs().priority())
                 && !victim.belongsToNode()
                 && view.policiesOf(victim).isEmpty();

@@ -1,25 +1,19 @@
 package dev.holdfast.move;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.holdfast.eviction.members.Recreation;
 import dev.holdfast.fit.NodeFit;
-import dev.holdfast.fit.Successor;
-import dev.holdfast.placement.NodeFilter;
-import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.nodes.Lazy;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.FollowingCopy;
-import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.VolumeState;
+import dev.holdfast.whatif.NextNodes;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /**
  * Tells whether a drain moves the copy of a volume just by evicting its member: the pod starts on
@@ -63,20 +57,14 @@ public final class FollowedEvictions {
     /** Returns a node that takes the pod and all its following copies. */
     private Optional<NodeState> nextNode(
             PodState pod, List<FollowingCopy> copies, Predicate<String> isDrained) {
-        PodState next = Successor.of(view, pod);
-        NodeFilter policy =
-                Placement.decide(view.apply(new Change.PodPut(next)), next, view.time())
-                        .objections();
+        NextNodes next = NextNodes.after(view, pod, view.time());
         Moves moves =
                 new Moves(view, view.policiesOf(pod).getFirst(), fit.get()::takes, view.time());
-        return IntStream.of(view.matching(next.constraints().affinity()))
-                .filter(id -> policy.refusal(id).isEmpty())
-                .mapToObj(id -> requireNonNull(view.node(id)))
+        return next.allowed()
                 .filter(node ->
                         !isDrained.test(node.name())
-                                && Moves.isOpen(next, node)
                                 && copies.stream().allMatch(copy -> copy.reaches(node))
-                                && fit.get().takes(next, node)
+                                && fit.get().takes(next.pod(), node)
                                 && moves.keepsMargins(pod, node.name()))
                 .findFirst();
     }

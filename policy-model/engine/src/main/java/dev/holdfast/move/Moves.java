@@ -7,8 +7,6 @@ import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.eviction.members.Recreation;
 import dev.holdfast.fit.Successor;
 import dev.holdfast.move.StayReason.Cause;
-import dev.holdfast.placement.Placement;
-import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.PodLocality;
@@ -24,6 +22,7 @@ import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Schedulers;
+import dev.holdfast.whatif.NextNodes;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -180,26 +179,20 @@ public final class Moves {
         if (!VolumeInUse.of(view, pod).isEmpty()) {
             return stay(pod, Cause.VOLUME_IN_USE, better);
         }
-        PodState next = Successor.of(view, pod);
-        PlacementDecision decision =
-                Placement.decide(view.apply(new Change.PodPut(next)), next, now);
+        NextNodes next = NextNodes.after(view, pod, now);
         List<NodeState> allowed =
-                better.stream().filter(node -> refusal(decision, node).isEmpty()).toList();
+                better.stream().filter(node -> next.refusal(node).isEmpty()).toList();
         if (allowed.isEmpty()) {
             boolean ofVolumes =
-                    better.stream()
-                            .allMatch(node -> OF_VOLUMES.contains(refusal(decision, node).get()));
+                    better.stream().allMatch(node -> OF_VOLUMES.contains(next.refusal(node).get()));
             return stay(pod, ofVolumes ? Cause.VOLUME_CANNOT_FOLLOW : Cause.MAY_NOT_GAIN, better);
         }
-        if (allowsOthers(decision, next, from, allowed)) {
+        if (allowsOthers(next, from, allowed)) {
             return stay(pod, Cause.MAY_NOT_GAIN, allowed);
         }
         MoveAnswer answer = evicted(pod, from, allowed);
         if (answer instanceof Move move) {
-            Comparator<String> best =
-                    (node, other) ->
-                            decision.scorer().compare(view.nodeId(other), view.nodeId(node));
-            return new Move(pod, move.from(), move.to().stream().sorted(best).toList());
+            return new Move(pod, move.from(), move.to().stream().sorted(next.bestFirst()).toList());
         }
         return answer;
     }
@@ -266,24 +259,13 @@ public final class Moves {
     }
 
     /** Its own node is taken to have room: the member leaves it. */
-    private boolean allowsOthers(
-            PlacementDecision decision, PodState next, NodeState from, List<NodeState> gaining) {
+    private boolean allowsOthers(NextNodes next, NodeState from, List<NodeState> gaining) {
         Set<String> known = Set.copyOf(names(gaining));
-        work.add(10L * view.nodeBound() + 100L * view.pods(next.namespace()).size());
-        for (int id = 0; id < view.nodeBound(); id++) {
-            @Nullable NodeState node = view.node(id);
-            if (node != null
-                    && !known.contains(node.name())
-                    && decision.objections().refusal(id).isEmpty()
-                    && (node.equals(from) ? isOpen(next, node) : takes(next, node))) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private Optional<ReasonCode> refusal(PlacementDecision decision, NodeState node) {
-        return decision.objections().refusal(view.nodeId(node.name()));
+        work.add(10L * view.nodeBound() + 100L * view.pods(next.pod().namespace()).size());
+        return next.allowed()
+                .anyMatch(node ->
+                        !known.contains(node.name())
+                                && (node.equals(from) || takes(next.pod(), node)));
     }
 
     private boolean takes(PodState next, NodeState node) {

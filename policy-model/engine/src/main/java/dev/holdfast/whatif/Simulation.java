@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * PodOutcome}. A caller chooses only which nodes and pods go, and what an outcome means to it.
  *
  * <p>It changes its own copy of the view, and is for one thread. To place a member looks at every
- * node.
+ * node, so the service asks its bounded parts, {@link NextNodes} and {@link ListedNodes}.
  */
 public final class Simulation {
     /**

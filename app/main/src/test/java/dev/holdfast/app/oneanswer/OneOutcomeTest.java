@@ -19,6 +19,8 @@ import dev.holdfast.dryrun.waves.DrainPlan;
 import dev.holdfast.dryrun.waves.WaveOptions;
 import dev.holdfast.dryrun.waves.Waves;
 import dev.holdfast.eviction.members.GuardedRoles;
+import dev.holdfast.fit.NodeFit;
+import dev.holdfast.fit.Successor;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.move.Moves;
 import dev.holdfast.move.StayReason;
@@ -26,9 +28,13 @@ import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.testkit.Effort;
+import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.web.page.Tabs;
+import dev.holdfast.whatif.PodOutcome;
+import dev.holdfast.whatif.Simulation;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
@@ -207,6 +213,26 @@ final class OneOutcomeTest {
                                 .map(StayReason::cause);
                 if (stay.isEmpty() || stay.get() == StayReason.Cause.EVICTION_REFUSED) {
                     assertThat(stay.isPresent()).as("move of %s", pod.name()).isEqualTo(refused);
+                }
+                if (new Moves(view, view.policiesOf(pod).getFirst(), new NodeFit(view)::takes, NOW)
+                                .of(pod)
+                        instanceof dev.holdfast.move.Move move) {
+                    Simulation eviction = new Simulation(view, Simulation.Surroundings.NONE, NOW);
+                    eviction.evict(List.of(pod));
+                    assertThat(eviction.place(pod).host().map(NodeState::name))
+                            .as("node of %s", pod.name())
+                            .get()
+                            .isIn(move.to());
+                }
+                // An autoscaler checks spread constraints itself.
+                if (removal.isPresent() && !keepsNode && pod.needs().spread().isEmpty()) {
+                    ClusterView left =
+                            view.apply(new Change.PodPut(Successor.of(view, pod)))
+                                    .apply(new Change.NodeGone(pod.node().orElseThrow()));
+                    Simulation scaleDown = new Simulation(left, Simulation.Surroundings.NONE, NOW);
+                    assertThat(scaleDown.place(pod))
+                            .as("room for %s", pod.name())
+                            .isNotInstanceOf(PodOutcome.Pending.class);
                 }
                 seen.add(List.of(refused, keepsNode));
             }

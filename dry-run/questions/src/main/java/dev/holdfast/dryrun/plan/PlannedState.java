@@ -2,8 +2,11 @@ package dev.holdfast.dryrun.plan;
 
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.whatif.Simulation;
 import dev.holdfast.whatif.WhatIf;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -77,5 +80,11 @@ record PlannedState(
                         "nothing says where driver %s keeps the data; the annotation %s of StorageClass %s can say it"
                                 .formatted(made.provisioner(), WellKnown.STORED, made.name()))
                 .orElse(BY_CHANCE);
+    }
+
+    /** Starts a simulation that will place one pod, and counts its work. */
+    Simulation simulation(ClusterView view, PodState pod, Instant now) {
+        stepLimit().countNodeTests(view, pod, 2 * view.nodeCount());
+        return new Simulation(view, Simulation.Surroundings.NONE, now);
     }
 }
