@@ -153,6 +153,9 @@ final class AssembledNodes {
         for (StorageFact.NodeOf fact : now) {
             if (fact.down() || silent.contains(fact.profile())) {
                 down.computeIfAbsent(fact.node(), _ -> new TreeMap<>()).put(id, fact.profile());
+            } else if (fact.isolated()) {
+                down.computeIfAbsent(fact.node(), _ -> new TreeMap<>())
+                        .put(id, NodeState.isolated(fact.profile()));
             }
             touched.add(fact.node());
         }
@@ -228,7 +231,7 @@ final class AssembledNodes {
         List<String> sources =
                 down.getOrDefault(name, new TreeMap<>()).values().stream()
                         .distinct()
-                        .flatMap(profile -> called.getOrDefault(profile, List.of()).stream())
+                        .flatMap(profile -> called.getOrDefault(profile, List.of(profile)).stream())
                         .sorted()
                         .toList();
         NodeState.MissingDrivers missing =

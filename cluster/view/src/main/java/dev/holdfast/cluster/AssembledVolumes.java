@@ -364,7 +364,9 @@ final class AssembledVolumes {
                         && listed.traits().pinned()
                         && !NamedPlaces.of(volume.affinity()).isOne(NamedPlaces.Kind.Nodes)
                 ? new NodeAffinity(
-                        listed.withData()
+                        (listed.serving().findAny().isPresent()
+                                        ? listed.serving()
+                                        : listed.withData())
                                 .flatMap(node -> NodeAffinity.only(node).terms().stream())
                                 .toList())
                 : volume.affinity();

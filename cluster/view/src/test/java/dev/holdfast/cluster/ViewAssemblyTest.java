@@ -384,6 +384,7 @@ class ViewAssemblyTest {
                         "longhorn",
                         node,
                         /* down= */ false,
+                        false,
                         /* diskless= */ false,
                         Optional.empty());
         assembly.put(Map.of(id, List.of(hasDisks)));

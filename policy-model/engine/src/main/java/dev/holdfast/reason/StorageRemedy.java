@@ -395,7 +395,7 @@ public sealed interface StorageRemedy extends Remedy {
     record Unpin(String subject, String system) implements StorageRemedy {
         @Override
         public String action() {
-            return "a setting such as dataLocality: strict-local ties %s to its node. Stop its pod, and change that setting on the detached volume; %s can then move it"
+            return "%s attaches only beside a copy, and %s moves none by itself. If a setting such as dataLocality: strict-local causes that, stop the pod and change it on the detached volume. Otherwise migrate the volume"
                     .formatted(subject, system);
         }
     }

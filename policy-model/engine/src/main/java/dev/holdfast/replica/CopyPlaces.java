@@ -124,6 +124,8 @@ public final class CopyPlaces {
         }
         if (node.storageDown().contains(driver)
                 || node.storageDown().contains(system)
+                || (node.storageDown().contains(NodeState.isolated(system))
+                        && (volume != null || rules.layout().copies() > 1))
                 || (rules.needsDriver() && node.missing().names().contains(driver))) {
             return CopyVerdict.NO_STORAGE;
         }

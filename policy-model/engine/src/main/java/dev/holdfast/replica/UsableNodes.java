@@ -18,6 +18,7 @@ import dev.holdfast.view.StorageClassState;
 import dev.holdfast.view.Topology;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.rules.NamedPlaces;
+import dev.holdfast.view.storage.AccessModes;
 import dev.holdfast.view.storage.CsiMigration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -75,7 +76,11 @@ public final class UsableNodes {
     /** Whether a volume of a pod can be attached on one node only. */
     public static boolean volumesFixNode(ClusterView view, PodState pod) {
         return DataVolume.allOf(view, pod).stream()
-                .anyMatch(data -> data.isOnOneNode() || data.isPinned());
+                .anyMatch(data ->
+                        data.isOnOneNode()
+                                || (data.copies() instanceof Copies.Listed listed
+                                        && listed.traits().pinned()
+                                        && listed.serving().count() < 2));
     }
 
     /** Whether a volume of a pod can be attached or made in one zone only. */
@@ -90,7 +95,44 @@ public final class UsableNodes {
     public static boolean attaches(ClusterView view, PodState pod, NodeState node) {
         return volumeAffinities(view, pod).stream().allMatch(affinity -> affinity.matches(node))
                 && missingDriver(view, pod, node).isEmpty()
-                && !ClosingLabels.excludes(view, pod, node);
+                && !ClosingLabels.excludes(view, pod, node)
+                && !isCutOff(view, pod, node);
+    }
+
+    /**
+     * Whether a storage system says that a node cannot reach the copies of one of a pod's volumes.
+     */
+    public static boolean isCutOff(ClusterView view, PodState pod, NodeState node) {
+        // The pods of a shared volume reach its file server over NFS.
+        return !node.storageDown().isEmpty()
+                && DataVolume.allOf(view, pod).stream()
+                        .map(DataVolume::volume)
+                        .anyMatch(volume ->
+                                volume != null
+                                        && volume.access() != AccessModes.MANY_NODES
+                                        && node.isCutOffFrom(volume));
+    }
+
+    private record Troubled(List<NodeState> nodes) {}
+
+    /**
+     * Returns the names of the nodes that {@link #isCutOff are cut off} from a pod's volumes. Most
+     * clusters have none.
+     */
+    public static List<String> cutOff(ClusterView view, PodState pod) {
+        @Nullable Troubled known = view.aboutNodes(Troubled.class, Troubled.class);
+        if (known == null) {
+            known =
+                    new Troubled(
+                            view.nodes().stream()
+                                    .filter(node -> !node.storageDown().isEmpty())
+                                    .toList());
+            view.keepAboutNodes(Troubled.class, known);
+        }
+        return known.nodes.stream()
+                .filter(node -> isCutOff(view, pod, node))
+                .map(NodeState::name)
+                .toList();
     }
 
     /** The drivers of a pod's volumes, and the provisioners of those that are still to be made. */
@@ -130,6 +172,7 @@ public final class UsableNodes {
     /** Whether the storage system of one of a pod's volumes does not serve on a node. */
     public static boolean lacksStorage(ClusterView view, PodState pod, NodeState node) {
         return missingDriver(view, pod, node).isPresent()
+                || isCutOff(view, pod, node)
                 || (!node.storageDown().isEmpty()
                         && DataVolume.allOf(view, pod).stream()
                                 .map(DataVolume::volume)
@@ -183,6 +226,7 @@ public final class UsableNodes {
                 volumeAffinities(role.view(), pod),
                 drivers(role.view(), pod),
                 ClosingLabels.of(role.view(), pod),
+                cutOff(role.view(), pod),
                 needsLocalCopy(role, pod) ? pod.name() + assume : "",
                 role.judgesFailures()
                         ? List.of(
@@ -221,6 +265,11 @@ public final class UsableNodes {
                             && (closing.isEmpty()
                                     || !ClosingLabels.anyCloses(
                                             closing, requireNonNull(role.view().node(node))))
+                            && (condition.storageDown().isEmpty()
+                                    || !isCutOff(
+                                            role.view(),
+                                            pod,
+                                            requireNonNull(role.view().node(node))))
                             && role.isAlive(node)
                             && role.topology().cell(node) != Topology.UNKNOWN
                             && pod.constraints().tolerates(condition.taints())

@@ -186,7 +186,7 @@ public record StartTrouble(
                     case OLD_TEMPLATE ->
                             "its template is outdated, and a StatefulSet may wait for it to be Ready before it replaces it";
                     case WRONG_NODE ->
-                            "it is bound to %s, and %s attaches only on %s, where its one copy is"
+                            "it is bound to %s, and %s attaches only on %s, where a copy is"
                                     .formatted(pod.node().orElseThrow(), volume, subject);
                     case IN_USE -> "pod %s uses %s on another node".formatted(subject, volume);
                     case ATTACHED_ELSEWHERE ->

@@ -285,6 +285,22 @@ public record NodeState(
     }
 
     /**
+     * Returns the entry of {@link #storageDown} for a storage system that serves the node's own
+     * copies, and reaches no others.
+     */
+    public static String isolated(String system) {
+        return system + " (remote)";
+    }
+
+    /** Whether a volume has no current copy here, and its storage system reaches no other. */
+    public boolean isCutOffFrom(VolumeState volume) {
+        return !storageDown.isEmpty()
+                && volume.copies() instanceof Copies.Listed listed
+                && storageDown.contains(isolated(listed.system()))
+                && listed.serving().noneMatch(name::equals);
+    }
+
+    /**
      * Whether the driver of a volume is missing here, or its storage system says that it is down.
      */
     public boolean lacksStorageOf(VolumeState volume) {

@@ -54,6 +54,7 @@ public record VolumeLayout(
      * @param diskTags Longhorn's tags that a disk needs
      * @param serverLabels the labels that a node needs to run the file server of a ReadWriteMany
      *     volume
+     * @param within the only nodes that get a copy
      */
     public record Places(
             List<String> apartBy,
@@ -61,15 +62,41 @@ public record VolumeLayout(
             List<String> reachedWithin,
             List<String> nodeTags,
             List<String> diskTags,
-            Map<String, String> serverLabels) {
+            Map<String, String> serverLabels,
+            NodeAffinity within) {
         /** Any nodes will do. */
         public static final Places ANY =
-                new Places(List.of(), List.of(), List.of(), List.of(), List.of(), Map.of());
+                new Places(
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        Map.of(),
+                        NodeAffinity.ANYWHERE);
 
         /** Returns places that prefer different zones, on nodes and disks with the given tags. */
         public static Places overZones(List<String> nodeTags, List<String> diskTags) {
             return new Places(
-                    List.of(Domain.ZONE.key()), List.of(), List.of(), nodeTags, diskTags, Map.of());
+                    List.of(Domain.ZONE.key()),
+                    List.of(),
+                    List.of(),
+                    nodeTags,
+                    diskTags,
+                    Map.of(),
+                    NodeAffinity.ANYWHERE);
+        }
+
+        /** Returns these places among some nodes only. */
+        public Places confinedTo(NodeAffinity nodes) {
+            return new Places(
+                    apartBy, togetherBy, reachedWithin, nodeTags, diskTags, serverLabels, nodes);
+        }
+
+        /** Returns these places with all copies in one zone, where every node reaches them. */
+        public Places inOneZone() {
+            List<String> zone = List.of(Domain.ZONE.key());
+            return new Places(List.of(), zone, zone, nodeTags, diskTags, serverLabels, within);
         }
 
         /**
@@ -77,7 +104,13 @@ public record VolumeLayout(
          */
         public Places servedFrom(Map<String, String> labels) {
             return new Places(
-                    apartBy, togetherBy, reachedWithin, nodeTags, diskTags, Map.copyOf(labels));
+                    apartBy,
+                    togetherBy,
+                    reachedWithin,
+                    nodeTags,
+                    diskTags,
+                    Map.copyOf(labels),
+                    within);
         }
     }
 

@@ -58,7 +58,7 @@ public sealed interface PodOutcome {
      * What keeps a pod from the nodes that come nearest to taking it.
      *
      * @param nodes sorted names; empty if the message is about all
-     * @param obstacle absent if a policy refuses them
+     * @param obstacle absent if a policy refuses them, or a storage system is down
      * @param message a clause that names no node
      */
     record Exclusion(List<String> nodes, Optional<Obstacle> obstacle, String message) {

@@ -9,6 +9,7 @@ import dev.holdfast.fit.EmptiestNodes;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Obstacle;
 import dev.holdfast.fit.Successor;
+import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.status.StartTrouble;
 import dev.holdfast.view.Change;
@@ -293,6 +294,16 @@ public final class Simulation {
                         : StartTrouble.of(start, old, now).flatMap(StartTrouble::obstacle);
         if (trouble.isPresent()) {
             return pendingOn(likely, trouble.get());
+        }
+        // Such a node has the lowest score, so no better one is left.
+        if (UsableNodes.lacksStorage(view, pod, likely)) {
+            return new PodOutcome.Pending(
+                    Optional.of(
+                            new PodOutcome.Exclusion(
+                                    List.of(likely.name()),
+                                    Optional.empty(),
+                                    "the storage system of its volumes is down there")),
+                    List.of());
         }
         if (!room.skews(pod, likely)) {
             return new PodOutcome.Starts(likely);

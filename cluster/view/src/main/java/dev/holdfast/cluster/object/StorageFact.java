@@ -71,9 +71,16 @@ public sealed interface StorageFact {
     /**
      * The storage on one node, by the node name that the storage system uses.
      *
+     * @param isolated it serves only its own copies
      * @param diskless the storage system says that it has no disk there
      */
-    record NodeOf(String profile, String node, boolean down, boolean diskless, Optional<Beat> beat)
+    record NodeOf(
+            String profile,
+            String node,
+            boolean down,
+            boolean isolated,
+            boolean diskless,
+            Optional<Beat> beat)
             implements StorageFact {}
 
     /**

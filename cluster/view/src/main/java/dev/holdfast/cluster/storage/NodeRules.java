@@ -27,6 +27,8 @@ import java.util.stream.Collectors;
  *
  * @param node where the object names its node
  * @param down when one of these holds the storage does not serve there
+ * @param isolated when one of these holds the node serves only its own copies, and reaches no
+ *     others
  * @param heartbeat a value that changes while the storage serves there
  * @param quorum present if a majority of these nodes must run for any volume to be served
  * @param disks how to read the node's disks, which copies refer to by id
@@ -36,6 +38,7 @@ public record NodeRules(
         @Schema.Required ApiResource resource,
         ValuePath node,
         List<ProfileCondition> down,
+        List<ProfileCondition> isolated,
         Optional<Heartbeat> heartbeat,
         Optional<Quorum> quorum,
         Optional<Disks> disks,
@@ -44,13 +47,15 @@ public record NodeRules(
     public NodeRules {
         closed = List.copyOf(closed);
         down = List.copyOf(down);
+        isolated = List.copyOf(isolated);
         if (down.isEmpty() && heartbeat.isEmpty()) {
             throw new IllegalArgumentException("nodes needs down or heartbeat");
         }
     }
 
     NodeRules from(UnaryOperator<ApiResource> own) {
-        return new NodeRules(own.apply(resource), node, down, heartbeat, quorum, disks, closed);
+        return new NodeRules(
+                own.apply(resource), node, down, isolated, heartbeat, quorum, disks, closed);
     }
 
     /**

@@ -149,6 +149,7 @@ public record StorageProfile(
         return switch (habit) {
             case LIFTS_ALWAYS -> pods.flatMap(Pods::lifts).flatMap(Lifts::always);
             case LIFTS_DETACHED -> pods.flatMap(Pods::lifts).flatMap(Lifts::detached);
+            case LIFTS_PINNED -> pods.flatMap(Pods::lifts).flatMap(Lifts::pinned);
             case DETACHES_MANUAL -> pods.flatMap(Pods::lifts).flatMap(Lifts::manual);
             case MOVES_LAST -> pods.flatMap(Pods::moves);
             case MOVES_ALL -> pods.flatMap(Pods::movesAll);
@@ -249,6 +250,7 @@ public record StorageProfile(
      *
      * @param always the setting with which it does so whatever {@code needs} says
      * @param detached the setting with which detached volumes do not count
+     * @param pinned the setting with which detached volumes that are pinned do not count
      * @param manual the setting with which it detaches what a person has attached to a cordoned
      *     node
      */
@@ -256,6 +258,7 @@ public record StorageProfile(
             List<BudgetCondition> needs,
             Optional<Setting> always,
             Optional<Setting> detached,
+            Optional<Setting> pinned,
             Optional<Setting> manual) {
         public Lifts {
             needs = List.copyOf(needs);

@@ -258,6 +258,11 @@ public final class StorageReader implements CustomReader {
         boolean diskless =
                 nodes.disks().flatMap(rules -> rules.of(object)).filter(Map::isEmpty).isPresent();
         return new StorageFact.NodeOf(
-                profile, NodeState.nameOfHost(nodes.node().text(object)), down, diskless, beat);
+                profile,
+                NodeState.nameOfHost(nodes.node().text(object)),
+                down,
+                ProfileCondition.any(nodes.isolated(), object),
+                diskless,
+                beat);
     }
 }

@@ -44,6 +44,8 @@ volume:
   resource: {group: hwameistor.io, version: v1alpha1, plural: localvolumes, kind: LocalVolume, namespaced: false}
   key: metadata.name
   wanted: spec.replicaNumber
+  # Its CSI controller attaches a volume only on a node with a synced copy, and no copy moves by itself.
+  pinned: [{path: spec.replicaNumber, is: Present}]
   deleted: [{path: spec.delete, in: ["true"]}]
 nodes:
   resource: {group: hwameistor.io, version: v1alpha1, plural: localstoragenodes, kind: LocalStorageNode, namespaced: false}

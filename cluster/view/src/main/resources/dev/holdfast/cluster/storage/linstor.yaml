@@ -122,6 +122,10 @@ nodes:
   - {path: connection_status, notIn: [ONLINE]}
   - {path: connection_status, is: Absent}
   - {path: flags, has: [EVICTED]}
+  # A satellite without DRBD is ONLINE, and serves its own disks. Other types of nodes are not known to attach anything.
+  isolated:
+  - {path: unsupported_layers.DRBD, is: Present}
+  - {path: type, notIn: [SATELLITE, COMBINED, Satellite, Combined]}
   closed:
   - {path: flags, has: [EVACUATE]}
   - {path: props.AutoplaceTarget, in: ["false"]}

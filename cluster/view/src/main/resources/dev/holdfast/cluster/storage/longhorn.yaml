@@ -110,6 +110,11 @@ pods:
       when:
       - {path: metadata.name, in: [node-drain-policy]}
       - {path: value, in: [allow-if-replica-is-stopped]}
+    pinned:
+      resource: {group: longhorn.io, version: v1beta2, plural: settings, kind: Setting, namespaced: true}
+      when:
+      - {path: metadata.name, in: [skip-strict-local-volume-eviction-on-node-drain]}
+      - {path: value, in: ["true"]}
     # See handleNodeCordoned in longhorn-manager.
     manual:
       resource: {group: longhorn.io, version: v1beta2, plural: settings, kind: Setting, namespaced: true}

@@ -163,10 +163,11 @@ class StorageProfilesTest {
                                 + status
                                 + "}\n");
 
-        assertThat(copies)
-                .isEqualTo(
-                        new Copies.Listed(
-                                List.of(new Copy("n1", state)), 2, Amount.Word.One, "hwameistor"));
+        Copies.Listed listed = (Copies.Listed) copies;
+        assertThat(listed.copies()).containsExactly(new Copy("n1", state));
+        assertThat(List.<Object>of(listed.wanted(), listed.usable(), listed.source()))
+                .containsExactly(2, Amount.Word.One, "hwameistor");
+        assertThat(listed.traits().pinned()).as("it attaches only beside a copy").isTrue();
     }
 
     @Test

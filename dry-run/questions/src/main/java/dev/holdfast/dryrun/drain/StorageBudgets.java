@@ -152,10 +152,14 @@ public final class StorageBudgets {
      * the drain.
      */
     private boolean mayLoseLastCopy(VolumeRepair volume, Predicate<String> isDrained) {
-        return volume.does(StorageHabit.LIFTS_DETACHED)
+        return (volume.does(StorageHabit.LIFTS_DETACHED) || isLeftInPlace(volume))
                 && view.usersOf(volume.volume().name()).stream()
                         .flatMap(pod -> pod.node().stream())
                         .allMatch(isDrained);
+    }
+
+    private static boolean isLeftInPlace(VolumeRepair volume) {
+        return volume.listed().traits().pinned() && volume.does(StorageHabit.LIFTS_PINNED);
     }
 
     /**
@@ -269,7 +273,7 @@ public final class StorageBudgets {
         return Outlook.ofAll(
                 withDataOn(system, node)
                         .flatMap(repair ->
-                                (repair.does(StorageHabit.MOVES_ALL)
+                                (repair.does(StorageHabit.MOVES_ALL) && !isLeftInPlace(repair)
                                                 ? blockedByMove(repair, node, isDrained)
                                                 : blockedByLastCopy(repair, node, isDrained))
                                         .stream()));

@@ -53,6 +53,11 @@ record CopyHosts(
         List<NodeState> chosen = new ArrayList<>();
         if (layout.has(Trait.BESIDE_POD) && possible.contains(home)) {
             chosen.add(home);
+        } else if (staysWithinReach()) {
+            preferred.stream()
+                    .filter(node -> reach(node).equals(reach(home)))
+                    .limit(1)
+                    .forEach(chosen::add);
         }
         fill(chosen, preferred, hosts, true);
         if (!layout.has(Trait.STRICTLY_APART)
@@ -71,6 +76,12 @@ record CopyHosts(
                 wanted(),
                 majority && copies.size() > 2 ? Amount.Word.Majority : Amount.Word.One,
                 layout.system());
+    }
+
+    /** Whether all copies lie in the zone, or the like, of the pod's node. */
+    private boolean staysWithinReach() {
+        List<String> keys = layout.places().reachedWithin();
+        return !keys.isEmpty() && layout.places().togetherBy().containsAll(keys);
     }
 
     private boolean attachesRemotely() {

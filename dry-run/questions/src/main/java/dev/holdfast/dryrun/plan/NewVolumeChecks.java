@@ -91,7 +91,7 @@ final class NewVolumeChecks {
                                 storageClass,
                                 rules.knowsRoom() && understood,
                                 "the pod must run on a node with a copy, and "
-                                        + (togetherBy.isEmpty()
+                                        + (togetherBy.isEmpty() || hosts.needed() == 1
                                                 ? "none of its nodes takes one"
                                                 : "replicasOnSame needs %d nodes with the %s of one of its nodes"
                                                         .formatted(

@@ -72,7 +72,9 @@ public record VolumeCopies(String name, Copies copies, NamedPlaces places) {
      */
     private String tie(Copies.Listed listed) {
         if (listed.traits().pinned()) {
-            return " It can be attached only on the node with its copy.";
+            return listed.copies().size() > 1
+                    ? " It can be attached only on a node with a current copy."
+                    : " It can be attached only on the node with its copy.";
         }
         return places.kind() == NamedPlaces.Kind.Nodes
                         && !listed.current().allMatch(places.values()::contains)

@@ -16,7 +16,7 @@ final class StorageServes implements Criterion<Boolean> {
 
     @Override
     public Measure<Boolean> measure(ScoredPod pod) {
-        BitSet elsewhere = awayFromPinnedVolumes(pod);
+        BitSet elsewhere = outOfReach(pod);
         return new Measure<>(
                 elsewhere.isEmpty()
                         ? List.of(pod.nodeSite())
@@ -28,7 +28,7 @@ final class StorageServes implements Criterion<Boolean> {
     }
 
     /** kube-scheduler offers these nodes if the PersistentVolume has no node affinity. */
-    private static BitSet awayFromPinnedVolumes(ScoredPod pod) {
+    private static BitSet outOfReach(ScoredPod pod) {
         BitSet away = new BitSet();
         for (DataVolume data : DataVolume.allOf(pod.view(), pod.pod())) {
             if (data.isPinned()) {
@@ -38,6 +38,8 @@ final class StorageServes implements Criterion<Boolean> {
                 away.or(others);
             }
         }
+        UsableNodes.cutOff(pod.view(), pod.pod())
+                .forEach(node -> away.set(pod.view().nodeId(node)));
         return away;
     }
 

@@ -10,6 +10,8 @@ public enum StorageHabit {
     LIFTS_ALWAYS,
     /** The system removes that budget even if the node has the last copy of a detached volume. */
     LIFTS_DETACHED,
+    /** As {@code LIFTS_DETACHED}, for a volume that is pinned to its node. */
+    LIFTS_PINNED,
     /** The system detaches a volume that a person has attached, once its node is cordoned. */
     DETACHES_MANUAL,
     /** The system moves a volume's last copy away from a cordoned node. */
