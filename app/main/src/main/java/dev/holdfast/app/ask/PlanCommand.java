@@ -7,14 +7,12 @@ import dev.holdfast.cluster.object.UnplannedPods;
 import dev.holdfast.cluster.operator.Operators;
 import dev.holdfast.dryrun.Printout;
 import dev.holdfast.dryrun.Questions;
-import dev.holdfast.dryrun.plan.AnyVersion;
 import dev.holdfast.dryrun.plan.Manifests;
 import dev.holdfast.dryrun.plan.PlacementReview;
 import dev.holdfast.dryrun.plan.PlacementReview.Conclusion;
 import dev.holdfast.dryrun.plan.PlacementReview.Spec;
 import dev.holdfast.dryrun.plan.PlacementReview.Status;
 import dev.holdfast.dryrun.plan.PlacementReview.Subject;
-import dev.holdfast.dryrun.plan.PlacementReview.Verdict;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
@@ -26,7 +24,6 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.StatefulSetState;
-import dev.holdfast.view.manifest.ManifestObject;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -182,10 +179,7 @@ public final class PlanCommand implements Callable<Integer> {
         };
     }
 
-    /**
-     * Sends the question to {@code --server}. Throws if that is too old to have understood all of
-     * the manifest.
-     */
+    /** Sends the question to {@code --server}. */
     private Status asked(Spec spec, AppliedObjects applied) throws CommandFailed {
         PlacementReview review =
                 new PlacementReview(
@@ -196,47 +190,25 @@ public final class PlanCommand implements Callable<Integer> {
                         PlacementReview.PATH,
                         required.query(),
                         PlacementReview.DOCUMENT.write(review),
-                        AnyVersion::read);
-        // An older server leaves resources out, and answers about the cluster as it is.
-        if (!applied.databases().isEmpty() && status.operated().isEmpty()) {
-            throw ServerOptions.older(applied.databases().iterator().next().toString());
-        }
-        if (applied.changes().isEmpty()
-                && !applied.resources().isEmpty()
-                && status.verdict() == Verdict.YES
-                && status.evidence().isEmpty()) {
-            throw ServerOptions.older(applied.resources().keySet().iterator().next().toString());
-        }
+                        tree ->
+                                PlacementReview.ANSWER
+                                        .readLeniently(tree)
+                                        .map(PlacementReview.AnswerDocument::status));
         return accounted(status, applied);
     }
 
-    /**
-     * Adds the objects that were not sent. An older server plans only StatefulSets, and does not
-     * say so.
-     */
-    private static Status accounted(Status status, AppliedObjects applied) throws CommandFailed {
-        List<PlacementReview.AppliedObject> all = new ArrayList<>();
-        for (ManifestObject own : applied.accounts().values()) {
-            Optional<PlacementReview.AppliedObject> told =
-                    status.objects().stream()
-                            .filter(each ->
-                                    each.kind().equals(own.kind())
-                                            && each.name().equals(own.name()))
-                            .findFirst();
-            boolean dropped = told.isEmpty() && own.pod().isPresent();
-            if (dropped
-                    && status.verdict() == Verdict.YES
-                    && (!own.pod().orElseThrow().claims().isEmpty()
-                            || (applied.databases().isEmpty()
-                                    && !Manifests.of(applied.changes()).makePods()))) {
-                throw ServerOptions.older(own.kind() + " " + own.name());
-            }
-            all.add(
-                    told.orElse(
-                            PlacementReview.AppliedObject.of(
-                                    dropped ? own.as(ManifestObject.Use.unplanned) : own)));
-        }
-        return status.with(all);
+    /** Adds the objects that were not sent. */
+    private static Status accounted(Status status, AppliedObjects applied) {
+        return status.with(
+                applied.accounts().values().stream()
+                        .map(own ->
+                                status.objects().stream()
+                                        .filter(told ->
+                                                told.kind().equals(own.kind())
+                                                        && told.name().equals(own.name()))
+                                        .findFirst()
+                                        .orElse(PlacementReview.AppliedObject.of(own)))
+                        .toList());
     }
 
     /**

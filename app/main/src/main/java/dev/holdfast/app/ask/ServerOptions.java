@@ -8,8 +8,10 @@ import dev.holdfast.exit.ExitCode;
 import dev.holdfast.kube.ApiErrors;
 import dev.holdfast.kube.ClusterClient;
 import dev.holdfast.kube.config.Kubeconfig;
+import dev.holdfast.policy.document.Printable;
 import dev.holdfast.serving.ListenAt;
 import dev.holdfast.web.api.AnswerEndpoints;
+import dev.holdfast.web.api.ApiVersion;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -33,6 +35,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -99,7 +102,7 @@ final class ServerOptions {
             out.flush();
             return exitCode;
         } catch (NumberFormatException _) {
-            throw otherVersion();
+            throw noResult();
         }
     }
 
@@ -127,9 +130,9 @@ final class ServerOptions {
         try {
             return Optional.ofNullable(new JsonMapper().readValue(answer.body(), Object.class))
                     .flatMap(answers)
-                    .orElseThrow(this::otherVersion);
+                    .orElseThrow(this::noResult);
         } catch (JacksonException _) {
-            throw otherVersion();
+            throw noResult();
         }
     }
 
@@ -139,17 +142,9 @@ final class ServerOptions {
                 .collect(Collectors.joining("&"));
     }
 
-    /** Returns the failure for an object that an older server ignores. */
-    static CommandFailed older(String skipped) {
+    private CommandFailed noResult() {
         return new CommandFailed(
-                ExitCode.DATA,
-                "the server is older than this command and does not know %s; upgrade it, or ask without --server"
-                        .formatted(skipped));
-    }
-
-    private CommandFailed otherVersion() {
-        return new CommandFailed(
-                ExitCode.DATA, server.orElseThrow() + " is no Holdfast of this version");
+                ExitCode.DATA, server.orElseThrow() + " has sent no result of Holdfast");
     }
 
     /** Sends a request, and returns a successful response. */
@@ -172,6 +167,18 @@ final class ServerOptions {
                     http.sendAsync(request, String.class).get(LIMIT.toSeconds(), TimeUnit.SECONDS);
             if (!answer.isSuccessful()) {
                 throw refused(url, answer);
+            }
+            @Nullable String version = answer.header(ApiVersion.HEADER);
+            if (!ApiVersion.OWN.equals(version)) {
+                throw new CommandFailed(
+                        ExitCode.DATA,
+                        "%s runs %s, and this command is %s; use the command of that version, or ask without --server"
+                                .formatted(
+                                        url,
+                                        version == null
+                                                ? "Holdfast 0.11.0 or older, or another program"
+                                                : "Holdfast " + Printable.escape(version),
+                                        ApiVersion.OWN));
             }
             return answer;
         } catch (KubernetesClientException e) {

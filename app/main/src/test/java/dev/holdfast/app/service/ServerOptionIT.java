@@ -123,13 +123,8 @@ final class ServerOptionIT {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: store}",
-                "apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nmetadata: {name: store}"
-            })
-    void theYesOfAServerThatSkipsAllManifestsIsNoAnswer(String manifest, @TempDir Path folder)
-            throws IOException {
+    @ValueSource(strings = {"", "99.0.0"})
+    void theYesOfAnotherVersionIsNoAnswer(String version, @TempDir Path folder) throws IOException {
         byte[] yes =
                 """
                 {"apiVersion": "review.holdfast.dev/v1alpha1", "kind": "PlacementReview", "status": {"verdict": "yes", "summary": "Yes."}}
@@ -140,6 +135,9 @@ final class ServerOptionIT {
         older.createContext(
                 "/",
                 exchange -> {
+                    if (!version.isEmpty()) {
+                        exchange.getResponseHeaders().add("Holdfast-Version", version);
+                    }
                     exchange.sendResponseHeaders(200, yes.length);
                     exchange.getResponseBody().write(yes);
                     exchange.close();
@@ -150,12 +148,11 @@ final class ServerOptionIT {
                     Run.of(
                             "plan",
                             "db/store",
-                            "--filename=" + Files.writeString(folder.resolve("new.yaml"), manifest),
                             "--server=http://127.0.0.1:" + older.getAddress().getPort(),
                             "--token-file=" + Files.writeString(folder.resolve("token"), "t"));
 
             assertThat(run.exitCode()).as(run.out()).isEqualTo(ExitCode.DATA);
-            assertThat(run.err()).contains("the server is older than this command", "store");
+            assertThat(run.err()).contains("use the command of that version", version);
         } finally {
             older.stop(0);
         }
@@ -237,7 +234,7 @@ final class ServerOptionIT {
         assertThat(policy.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(policy.err()).contains("against the policies there; leave out --policy, --now");
         assertThat(stranger.exitCode()).isEqualTo(ExitCode.DATA);
-        assertThat(stranger.err()).contains("is no Holdfast of this version");
+        assertThat(stranger.err()).contains("or another program");
     }
 
     @Test

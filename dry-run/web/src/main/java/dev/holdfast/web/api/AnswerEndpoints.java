@@ -231,6 +231,7 @@ public final class AnswerEndpoints {
         headers.put("Cache-Control", "no-store");
         headers.put("X-Content-Type-Options", "nosniff");
         String body = answer.in(format, coloured) + answer.warnings(format);
-        return new Reply(200, format.mediaType(), body.getBytes(UTF_8), "ok", "").with(headers);
+        return ApiVersion.addTo(
+                new Reply(200, format.mediaType(), body.getBytes(UTF_8), "ok", "").with(headers));
     }
 }

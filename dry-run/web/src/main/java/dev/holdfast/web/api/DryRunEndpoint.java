@@ -56,7 +56,8 @@ public final class DryRunEndpoint implements PlacementReviews.RunningCluster {
                             StricterOptions.of(request).required(),
                             callerOf(request),
                             this);
-            return request.header("accept").orElse("").contains("yaml") ? yaml(reply) : reply;
+            return ApiVersion.addTo(
+                    request.header("accept").orElse("").contains("yaml") ? yaml(reply) : reply);
         } catch (Unanswerable e) {
             return FailureStatus.BAD_REQUEST.reply(String.valueOf(e.getMessage()));
         } catch (RefusedReview e) {
