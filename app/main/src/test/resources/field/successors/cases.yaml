@@ -48,3 +48,22 @@
   exit: [0]
   lacks: [n1 to n3]
   why: LINSTOR lists DRBD among the unsupported layers of n3, and the VolumeAttachment has that error.
+- name: budget-waits-for-a-joining-standby
+  folder: budget-waits-for-a-joining-standby
+  command: [drain-check, n2, --state, cluster.yaml]
+  exit: [0, 1]
+  lacks: [enablePDB]
+  why: The Job of pay-3 runs. The PDB allows the eviction once that instance is Ready.
+- name: second-instance-cannot-join
+  folder: second-instance-cannot-join
+  command: [plan, db/pay, --state, cluster.yaml]
+  exit: [1]
+  contains: [pay-2]
+  lacks: [raise spec.instances]
+  why: The Cluster asks for two instances already. The second one's Job is Pending.
+- name: monitors-on-host-paths-cannot-leave
+  folder: monitors-on-host-paths-cannot-leave
+  command: [drain-check, n1, --state, cluster.yaml]
+  exit: [1]
+  lacks: [wait until each is back]
+  why: Two of three monitors are tied to n1. After an eviction, neither comes back while n1 is cordoned.

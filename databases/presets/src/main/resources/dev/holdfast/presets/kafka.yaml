@@ -36,7 +36,9 @@ pools:
   replicas: count
   selector: {strimzi.io/cluster: <cluster>, strimzi.io/name: <cluster>-kafka}
 budgets:
-  off: raise spec.kafka.template.podDisruptionBudget.maxUnavailable of the Kafka
+  off: >-
+    raise spec.kafka.template.podDisruptionBudget.maxUnavailable of the Kafka. But keep the PDB if you run Strimzi's Drain Cleaner,
+    and use kubectl drain: the operator then restarts the pod
 # An empty disk is formatted under the old node id (strimzi, kafka_run.sh), and its replicas catch up (kafka, docs/design/design.md).
 unfilled: 'false'
 dataDirectories: [/var/lib/kafka/data]

@@ -18,6 +18,7 @@ import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.KnownInitializer;
 import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
@@ -92,9 +93,19 @@ record PodFixes(ClusterView view, NodeFit room, PodState pod, Instant now) {
         return PodPlaces.of(view, room, pod, now).on(requireNonNull(view.node(node)));
     }
 
-    /** The affinity of a pod with data in a hostPath is what ties it to that data. */
+    /**
+     * The affinity of a pod with data in a hostPath is what ties it to that data. The volume of a
+     * joining member has none yet.
+     */
     private ToDo awayFromData(ToDo lift) {
         List<String> paths = HostData.of(view, pod);
+        if (pod.isOwnedBy("Job")
+                && pod.labels().entrySet().contains(KnownInitializer.CLOUD_NATIVE_PG_JOB.ownLabel())
+                && UsableNodes.volumesFixNode(view, pod)) {
+            return ToDo.of(
+                    "delete this Job and its PVC, which has no data yet, so that the operator makes both on another node. Or "
+                            + lift.text());
+        }
         return paths.isEmpty()
                 ? lift
                 : ToDo.of(

@@ -9,6 +9,7 @@ import dev.holdfast.eviction.members.DrainedPods;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.fit.NodeFit;
+import dev.holdfast.placement.member.JoiningMember;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.facts.LiveMigration;
 import dev.holdfast.presets.format.PresetResources;
@@ -238,7 +239,11 @@ public final class BudgetHolds {
                 budget.selector().keys().stream()
                         .map(pod.labels()::get)
                         .anyMatch(role -> "primary".equals(role) || "master".equals(role));
-        return !ofPrimary && count.expected() + uncounted > count.desired();
+        long joining =
+                view.policiesOf(pod).stream()
+                        .mapToLong(policy -> JoiningMember.of(view, policy).size())
+                        .sum();
+        return !ofPrimary && count.expected() + uncounted + joining > count.desired();
     }
 
     /** Returns the advice for a budget that must not simply be loosened. */

@@ -2,6 +2,7 @@ package dev.holdfast.dryrun.drain;
 
 import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.eviction.members.DrainedPods;
+import dev.holdfast.placement.member.JoiningMember;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.recognition.RecognisedDatabase;
 import dev.holdfast.presets.vendor.all.StorageOperators;
@@ -206,6 +207,17 @@ public final class OperatorBudgets {
             List<PodState> ended = MemberHistory.endedSiblings(view, pod);
             if (!ended.isEmpty()) {
                 return Optional.of(down(ended));
+            }
+            List<String> joining =
+                    view.policiesOf(pod).stream()
+                            .flatMap(policy -> JoiningMember.of(view, policy).stream())
+                            .map(JoiningMember::name)
+                            .toList();
+            if (!joining.isEmpty()) {
+                return Optional.of(
+                        new Outlook(
+                                "its only standby is still joining",
+                                new Remedy.WaitForMembers(joining)));
             }
             return Optional.of(
                     new Outlook(

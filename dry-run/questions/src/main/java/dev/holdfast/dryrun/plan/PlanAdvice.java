@@ -6,6 +6,7 @@ import dev.holdfast.dryrun.advice.FeasibleAdvice;
 import dev.holdfast.dryrun.advice.SearchBudget;
 import dev.holdfast.dryrun.advice.Suggestion;
 import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
+import dev.holdfast.placement.member.JoiningMember;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.reason.ToDo;
@@ -68,6 +69,10 @@ record PlanAdvice(Databases databases, ClusterView after, List<String> drained, 
                         .map(role -> role.role().name())
                         .toList()
                         .indexOf(goal.role());
+        List<JoiningMember> joining = JoiningMember.of(after, policy);
+        if (!joining.isEmpty()) {
+            return Optional.of("check again once all members run. " + joining.getFirst().text());
+        }
         Advice.OfRole advice =
                 FeasibleAdvice.of(
                         databases, policy, index, Advice.of(after, policy, index, now, budget));

@@ -6,6 +6,7 @@ import dev.holdfast.dryrun.advice.SearchBudget;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.members.MemberLag;
 import dev.holdfast.placement.PlacementHold;
+import dev.holdfast.placement.member.JoiningMember;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.presets.discovery.Databases;
@@ -83,6 +84,8 @@ record RoleAnswers(
                 databases.needs(key),
                 Stream.of(
                                 behind.stream().map(clause -> clause + "."),
+                                JoiningMember.of(view, policy).stream()
+                                        .map(joining -> joining.text() + "."),
                                 PlacementHold.of(view, policy, members, now).stream()
                                         .map(hold -> hold.text() + "."),
                                 databases.notes(key).stream(),

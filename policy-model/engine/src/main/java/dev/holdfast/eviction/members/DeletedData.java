@@ -183,7 +183,7 @@ public record DeletedData(GroupState state) {
             return new Remedy.RetainClaims(first.namespace(), first.owner().orElseThrow().name());
         }
         if (deleted.size() > 1 && deleted.stream().allMatch(pod -> mayGoAlone(pod, step))) {
-            return new Remedy.OneAtATime(deleted.stream().map(PodState::name).sorted().toList());
+            return Turns.of(state.context().view(), deleted);
         }
         return new LossAdvice(state).remedy(deleted);
     }

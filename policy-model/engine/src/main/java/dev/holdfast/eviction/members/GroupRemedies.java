@@ -15,7 +15,6 @@ import dev.holdfast.replica.Contradiction;
 import dev.holdfast.replica.GroupBounds;
 import dev.holdfast.replica.ReportedGroup;
 import dev.holdfast.replica.RoleReports;
-import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.report.DataReport;
 import dev.holdfast.view.PodState;
 import java.time.Instant;
@@ -188,23 +187,10 @@ record GroupRemedies(GroupState state) {
         return Optional.of(gone).filter(_ -> gone.size() > 1).map(this::inTurn);
     }
 
-    /** Members can take turns only if each comes back before the next goes. */
     private Remedy inTurn(Set<String> gone) {
-        List<PodState> going =
-                state.members().stream().filter(pod -> gone.contains(pod.name())).toList();
-        if (PodState.nodesOf(going).size() > 1
-                && going.stream().allMatch(DrainedPods::staysOnNode)) {
-            return new Remedy.InWords(
-                    "restart these nodes one at a time, and wait until each member is back");
-        }
-        if (PodState.nodesOf(going).size() == 1
-                && going.stream()
-                        .allMatch(pod -> UsableNodes.volumesFixNode(state.context().view(), pod))) {
-            return new Remedy.InWords(
-                    "replace one of %s by a member on another node first, since their volumes keep them on this one"
-                            .formatted(String.join(" and ", gone)));
-        }
-        return new Remedy.OneAtATime(List.copyOf(gone));
+        return Turns.of(
+                state.context().view(),
+                state.members().stream().filter(pod -> gone.contains(pod.name())).toList());
     }
 
     /** Returns the advice when the answer is unknown. */
