@@ -8,7 +8,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Chooses the pods that kube-scheduler would preempt for another pod. {@link NodeFit#victims}
@@ -25,15 +28,35 @@ public final class Victims {
     }
 
     /**
-     * Returns pods of a lower priority whose preemption would make room for a pod, or none. Members
-     * of databases are never chosen. A victim must also have a lower priority than each member
-     * whose policy only warns, or kube-scheduler might preempt that member instead.
+     * The pods that make room for another.
      *
-     * @param allowed tests whether the PodDisruptionBudgets let some pods go. kube-scheduler first
-     *     looks for victims that they do, whatever their priority
+     * @param againstBudgets how many of them a PodDisruptionBudget would keep
      */
-    public List<PodState> on(PodState pod, NodeState node, Predicate<List<PodState>> allowed) {
-        List<PodState> victims = new ArrayList<>();
+    public record Choice(List<PodState> pods, int againstBudgets) {}
+
+    /**
+     * Returns the pods of a lower priority that kube-scheduler would preempt on a full node, as its
+     * <a
+     * href="https://github.com/kubernetes/kubernetes/blob/v1.37.2/pkg/scheduler/framework/plugins/defaultpreemption/default_preemption.go">SelectVictimsOnNode</a>
+     * does. Members of databases, and pods that a simulation has placed, are never chosen. A victim
+     * must also have a lower priority than each member whose policy only warns, or kube-scheduler
+     * might preempt that member instead.
+     *
+     * @param allowed tests whether the PodDisruptionBudgets let some pods go together
+     */
+    public Optional<Choice> on(PodState pod, NodeState node, Predicate<List<PodState>> allowed) {
+        List<PodState> victims =
+                view.podsOn(node.name()).stream()
+                        .filter(it ->
+                                mayYield(view, it, pod)
+                                        && !it.simulated()
+                                        && neighbours.isOn(it, node)
+                                        && it.needs().priority().value() < lowestUnguarded(pod))
+                        .sorted(
+                                Comparator.comparingInt(
+                                                (PodState it) -> -it.needs().priority().value())
+                                        .thenComparing(PodState::key))
+                        .collect(Collectors.toCollection(ArrayList::new));
         FreeRoom freed =
                 new FreeRoom(
                         node,
@@ -45,33 +68,29 @@ public final class Victims {
                                                                 .requests()
                                                                 .getOrDefault(resource, 0L))
                                                 .sum());
-        for (PodState other :
-                view.podsOn(node.name()).stream()
-                        .filter(it ->
-                                mayYield(view, it, pod)
-                                        && neighbours.isOn(it, node)
-                                        && it.needs().priority().value() < lowestUnguarded(pod))
-                        .sorted(
-                                Comparator.comparingInt(
-                                                (PodState it) -> it.needs().priority().value())
-                                        .thenComparing(PodState::key))
-                        .toList()) {
-            victims.add(other);
-            if (!allowed.test(victims)) {
-                victims.removeLast();
-            } else if (freed.lacking(pod.needs().requests()).isEmpty()) {
-                // Like kube-scheduler, spare those that are not needed after all, the most
-                // important first.
-                for (int i = victims.size() - 2; i >= 0; i--) {
-                    PodState spared = victims.remove(i);
-                    if (freed.lacking(pod.needs().requests()).isPresent()) {
-                        victims.add(i, spared);
-                    }
-                }
-                return victims;
+        if (victims.isEmpty() || freed.lacking(pod.needs().requests()).isPresent()) {
+            return Optional.empty();
+        }
+        List<PodState> free = new ArrayList<>();
+        List<PodState> kept = new ArrayList<>();
+        for (PodState victim : victims) {
+            free.add(victim);
+            if (!allowed.test(free)) {
+                kept.add(free.removeLast());
             }
         }
-        return List.of();
+        // Each pod that is not needed stays: first those that a budget keeps, and the most
+        // important first.
+        for (PodState spared : Stream.concat(kept.stream(), free.stream()).toList()) {
+            victims.remove(spared);
+            if (freed.lacking(pod.needs().requests()).isPresent()) {
+                victims.add(spared);
+            }
+        }
+        kept.retainAll(victims);
+        return victims.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Choice(List.copyOf(victims), kept.size()));
     }
 
     /** Whether one pod counts as a possible victim of another. */

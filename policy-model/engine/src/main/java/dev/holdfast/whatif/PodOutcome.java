@@ -29,11 +29,15 @@ public sealed interface PodOutcome {
     /**
      * It starts once kube-scheduler has evicted pods of a lower priority.
      *
-     * @param withinBudgets whether their PodDisruptionBudgets allow that. kube-scheduler preempts
-     *     them in any case
+     * @param againstBudgets how many of them a PodDisruptionBudget would keep. kube-scheduler
+     *     preempts them in any case
      */
-    record Preempts(NodeState node, List<PodState> victims, boolean withinBudgets)
-            implements PodOutcome {}
+    record Preempts(NodeState node, List<PodState> victims, int againstBudgets)
+            implements PodOutcome {
+        public boolean withinBudgets() {
+            return againstBudgets == 0;
+        }
+    }
 
     /** No present node takes it, and a node autoscaler adds one. */
     record NeedsNewNode() implements PodOutcome {}

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -52,7 +51,7 @@ record WithoutNode(ClusterView view, NodeFit room, PodState pod, PodPlaces place
      * href="https://github.com/kubernetes/kubernetes/blob/v1.37.2/pkg/scheduler/framework/preemption/preemption.go">pickOneNodeForPreemption</a>.
      */
     private static final Comparator<Preempts> LEAST_HARM =
-            Comparator.comparing((Preempts one) -> !one.withinBudgets())
+            Comparator.comparingInt(Preempts::againstBudgets)
                     .thenComparingLong(one -> priorities(one).max().orElseThrow())
                     .thenComparingLong(
                             one -> priorities(one).map(priority -> priority + (1L << 31)).sum());
@@ -81,31 +80,24 @@ record WithoutNode(ClusterView view, NodeFit room, PodState pod, PodPlaces place
     }
 
     /**
-     * Returns the preemption that kube-scheduler would choose. Pods that a simulation has placed
-     * are no victims.
+     * Returns the preemption that kube-scheduler would choose.
      *
      * @param counted the view in which the budgets count their pods
      */
     Optional<PodOutcome> preemption(DisruptionBudgets budgets, ClusterView counted) {
-        Predicate<List<PodState>> real = victims -> victims.stream().noneMatch(PodState::simulated);
         return places.nodes().stream()
                 .filter(one -> has(one, Set.of(Obstacle.Kind.Full)) && places.isOffered(one))
                 .map(OfNode::node)
                 .flatMap(node ->
-                        preempts(node, real.and(victims -> budgets.allow(counted, victims)), true)
-                                .or(() -> preempts(node, real, false))
+                        room
+                                .victims()
+                                .on(pod, node, victims -> budgets.allow(counted, victims))
+                                .map(choice ->
+                                        new Preempts(node, choice.pods(), choice.againstBudgets()))
                                 .stream())
                 .limit(ENOUGH)
                 .min(LEAST_HARM)
                 .map(PodOutcome.class::cast);
-    }
-
-    private Optional<Preempts> preempts(
-            NodeState node, Predicate<List<PodState>> allowed, boolean withinBudgets) {
-        List<PodState> victims = room.victims().on(pod, node, allowed);
-        return victims.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Preempts(node, victims, withinBudgets));
     }
 
     private static boolean has(OfNode one, Set<Obstacle.Kind> kinds) {

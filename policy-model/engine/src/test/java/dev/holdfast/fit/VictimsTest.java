@@ -62,11 +62,18 @@ final class VictimsTest {
                         .change("db-1", pod -> pod.needs = wholeNode(ofMember))
                         .change("filler", pod -> pod.needs = wholeNode(5));
 
-        assertThat(new NodeFit(cluster.view()).victims().on(cluster.pod("db-0"), full, _ -> true))
+        Victims choosing = new NodeFit(cluster.view()).victims();
+        assertThat(
+                        choosing.on(cluster.pod("db-0"), full, _ -> true)
+                                .map(Victims.Choice::pods)
+                                .orElse(List.of()))
                 .hasSize(victims);
-        assertThat(new NodeFit(cluster.view()).victims().on(cluster.pod("db-0"), full, _ -> false))
+        assertThat(
+                        choosing.on(cluster.pod("db-0"), full, _ -> false)
+                                .map(Victims.Choice::againstBudgets)
+                                .orElse(0))
                 .as("victims that a budget keeps")
-                .isEmpty();
+                .isEqualTo(victims);
     }
 
     @ParameterizedTest

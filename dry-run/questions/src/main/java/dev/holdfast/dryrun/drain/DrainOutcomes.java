@@ -98,14 +98,12 @@ public record DrainOutcomes(
     public static String cause(PodOutcome outcome) {
         return switch (outcome) {
             case PodOutcome.Starts(NodeState node) -> "starts on " + node.name();
-            case PodOutcome.Preempts(
-                            NodeState node,
-                            List<PodState> victims,
-                            boolean withinBudgets) ->
+            case PodOutcome.Preempts(NodeState node, List<PodState> victims, int againstBudgets) ->
                     "preempts pods of a lower priority%s, probably %s on %s"
                             .formatted(
-                                    withinBudgets ? "" : " against their PodDisruptionBudget",
-                                    Wording.names(victims.stream().map(PodState::key).toList()),
+                                    againstBudgets == 0 ? "" : " against their PodDisruptionBudget",
+                                    Wording.names(
+                                            victims.stream().map(PodState::key).sorted().toList()),
                                     node.name());
             case PodOutcome.NeedsNewNode _ -> "no present node takes it";
             case PodOutcome.NotRecreated(Recreation why) -> why.text();

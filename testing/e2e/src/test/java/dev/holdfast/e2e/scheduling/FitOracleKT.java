@@ -10,6 +10,7 @@ import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.Scheduler;
 import dev.holdfast.harness.SchedulerOptions;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A real kube-scheduler sends its extender exactly the nodes that fit. {@code why} and {@code plan}
- * must name the same.
+ * must name the same, and {@code drain-check} the pods that it preempts.
  */
 @ControlPlane(scheduler = Scheduler.MANUAL, nodeMonitorGracePeriodSeconds = 300)
 final class FitOracleKT {
@@ -89,6 +90,35 @@ final class FitOracleKT {
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void theyDoSoForTwoThousandPods() throws IOException {
         compare(2, 22);
+    }
+
+    @Test
+    void drainCheckSaysWhetherAPodStartsWaitsOrWhomItPreempts() {
+        compareDrains(0, 2);
+    }
+
+    @Test
+    @Tag("full")
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    void itDoesSoForTwoHundredDrains() {
+        compareDrains(2, 22);
+    }
+
+    private void compareDrains(int firstSeed, int endSeed) {
+        Set<String> kinds = new TreeSet<>();
+        for (int seed = firstSeed; seed < endSeed; seed++) {
+            cluster.clear();
+            cluster.startScheduler();
+            DrainTrials drains = new DrainTrials(cluster, seed);
+            for (int i = 0; i < 10; i++) {
+                DrainTrials.Trial trial = drains.next(() -> dump("drain.json"));
+                assertThat(trial.predicted())
+                        .as("seed %d, pod %d: %s", seed, i, trial.answer())
+                        .isEqualTo(trial.seen());
+                kinds.add(trial.seen().split(" ", 2)[0]);
+            }
+        }
+        assertThat(kinds).containsExactly("preempts", "starts", "waits");
     }
 
     private void compare(int firstSeed, int endSeed) throws IOException {
@@ -193,11 +223,19 @@ final class FitOracleKT {
         return JSON.readTree(run.out());
     }
 
-    private String dump(String name) throws IOException {
-        return Files.writeString(
-                        folder.resolve(name),
-                        answer("dump", "--kubeconfig", cluster.kubeconfig().toString(), "-ojson")
-                                .toString())
-                .toString();
+    private String dump(String name) {
+        try {
+            return Files.writeString(
+                            folder.resolve(name),
+                            answer(
+                                            "dump",
+                                            "--kubeconfig",
+                                            cluster.kubeconfig().toString(),
+                                            "-ojson")
+                                    .toString())
+                    .toString();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }
