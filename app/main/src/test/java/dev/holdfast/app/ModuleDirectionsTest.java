@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.FieldSource;
  */
 @Tag("slow")
 final class ModuleDirectionsTest {
-    private static final JavaClasses OURS =
+    static final JavaClasses OURS =
             new ClassFileImporter()
                     .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
                     // Where ./verify --all has them.

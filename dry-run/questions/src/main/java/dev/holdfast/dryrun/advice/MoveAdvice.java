@@ -7,6 +7,7 @@ import dev.holdfast.eviction.members.DataStep;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.eviction.members.Rebuild;
+import dev.holdfast.eviction.members.Recreation;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.move.Moves;
 import dev.holdfast.move.check.MoveCheck;
@@ -212,7 +213,7 @@ final class MoveAdvice {
                         || before.policy().policy().generatedState().isPresent())
                 && Schedulers.usualIn(before.view()).wouldAskNowAbout(pod)
                 && Moves.isModelled(pod)
-                && pod.owner().isPresent()
+                && Recreation.of(before.view(), pod) == Recreation.AT_ONCE
                 && !pod.claims().isEmpty()
                 && eviction.allowed()
                 && eviction.warnings().isEmpty();

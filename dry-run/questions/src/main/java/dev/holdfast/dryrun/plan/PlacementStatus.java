@@ -10,20 +10,14 @@ import dev.holdfast.dryrun.plan.PlacementReview.Move;
 import dev.holdfast.dryrun.plan.PlacementReview.Spec;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.survive.StorageNote;
-import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.discovery.OperatorDelay;
 import dev.holdfast.reason.ToDo;
-import dev.holdfast.status.DatabaseHealth;
-import dev.holdfast.status.RemainingService;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.DatabaseNeed;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Unread;
 import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
@@ -34,7 +28,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -76,6 +69,7 @@ record PlacementStatus(
                 policy -> hasManifest ? ManifestOwner.title(after, policy) : policy;
         PlanSummary summary = new PlanSummary(objections, hasManifest, title);
         PlanScope scope = state.scope();
+        PlannedLosses losses = new PlannedLosses(situation, spec.lose(), objections, members);
         Set<String> untouched = untouched(databases, after, scope);
         // A drain is only about what it affects. So is any question for a workload that nothing
         // describes.
@@ -123,26 +117,18 @@ record PlacementStatus(
                                         : broken)
                         .ifPresent(objections::help);
                 if (!scope.drained().isEmpty()) {
-                    compareWithLoss(databases, scope, policies, goals);
+                    losses.compareWithLoss(databases, scope, policies, goals);
                 }
             }
         } else {
-            remaining(spec.lose(), after, policies)
-                    .forEach((policy, health) -> {
-                        if (untouched.contains(policy) && health.result() == UNKNOWN) {
-                            summary.untouched(policy);
-                        } else {
-                            summary.judge(policy, health, spec.lose(), stuck(after, policy));
-                            noteLimits(databases, state, policy, health);
-                        }
-                    });
+            losses.judge(databases, state, policies, untouched, summary);
             if (!objections.isNo() && goals.stream().anyMatch(PlacementStatus::fails)) {
                 objections.note(
                         "The verdict is about this loss alone. The table of failures shows whether the database would also survive a second one afterwards.");
             }
         }
         if (!scope.drained().isEmpty()) {
-            doubtNeeded(databases, scope, policies);
+            losses.doubtNeeded(databases, scope, policies);
         }
 
         if (scope.isEverything() && !situation.everyPod()) {
@@ -274,25 +260,6 @@ record PlacementStatus(
         }
     }
 
-    /**
-     * Adds what limits a database's survival of the loss: the luck of new copies, an operator's
-     * delay, and a failover of volumes.
-     */
-    private void noteLimits(
-            Databases databases, PlannedState state, String policy, DatabaseHealth health) {
-        ClusterView view = databases.view();
-        if (health.result() == Result.HOLD) {
-            doubtCopies(state, policy);
-            OperatorDelay.ofLoss(view, policy, state.scope().lost()).ifPresent(objections::note);
-        }
-        if (health.failover()) {
-            objections.assume(StorageNote.FREE_ROOM);
-            view.policy(policy)
-                    .flatMap(its -> StorageNote.ofFailover(view, its))
-                    .ifPresent(note -> objections.note(note.text()));
-        }
-    }
-
     /** Returns the answer to a question that has used up its steps. */
     static PlacementReview.Status beyond(StepLimit stepLimit, Manifests applied) {
         PlanObjections limit = new PlanObjections();
@@ -365,34 +332,6 @@ record PlacementStatus(
         return others.size();
     }
 
-    /** Makes the answer unknown if the database survives only with some choices of new copies. */
-    private void doubtCopies(PlannedState state, String policy) {
-        if (!state.staysTrue(
-                policy,
-                view ->
-                        remaining(spec.lose(), view, Set.of(policy)).values().stream()
-                                .allMatch(left -> left.result() == Result.HOLD))) {
-            objections.doubt(
-                    "whether " + policy + " works after the loss: " + state.whyUnknown(policy));
-        }
-    }
-
-    /**
-     * The evictions of a needed database were not asked about, so its drained members count as
-     * lost.
-     */
-    private void doubtNeeded(Databases databases, PlanScope scope, Set<String> policies) {
-        ClusterView lost = WhatIf.lost(databases.view(), scope.drainedOrLost());
-        for (String policy : policies) {
-            for (DatabaseNeed need : databases.needs(policy)) {
-                DatabaseHealth left = RemainingService.after(spec.lose()).of(lost, need);
-                if (!policies.contains(need.policy()) && left.result() != Result.HOLD) {
-                    objections.doubt(policy + ": " + left.text());
-                }
-            }
-        }
-    }
-
     static boolean isUnrecognized(Databases databases, String policy) {
         Databases.@Nullable Known known = databases.known().get(policy);
         return known != null && known.origin() == Databases.Origin.GENERAL;
@@ -415,35 +354,6 @@ record PlacementStatus(
             untouched.removeAll(touched);
         }
         return untouched;
-    }
-
-    /** Says why the answer is no where {@code drain-check} or {@code plan --lose} says yes. */
-    private void compareWithLoss(
-            Databases databases, PlanScope scope, Set<String> policies, List<GoalChange> goals) {
-        if (objections.evictionsAllowed()) {
-            objections.note(
-                    "drain-check says yes, because it checks only whether the evictions are allowed. plan also checks that the databases afterwards tolerate the failures that their policies name.");
-        }
-        List<String> lose =
-                scope.drained().stream().map(node -> Domain.NODE_NAME + "=" + node.name()).toList();
-        boolean survivesLoss =
-                remaining(lose, WhatIf.lost(databases.view(), scope.drained()), policies)
-                        .values()
-                        .stream()
-                        .allMatch(DatabaseHealth.WORKS::equals);
-        if (!survivesLoss || !situation.unreadLists().isEmpty()) {
-            return;
-        }
-        String loss = "The data would work if the drained nodes failed instead (plan --lose). ";
-        if (goals.stream().anyMatch(goal -> fails(goal) && !goal.after().orElseThrow().works())) {
-            objections.note(
-                    loss
-                            + "A failed member stays in its zone. An evicted one that waits for a node belongs to no zone, unless a label or its volume names one.");
-        } else if (!objections.evictionsAllowed()) {
-            objections.note(
-                    loss
-                            + "A drain must keep more: the rules for evictions, and every goal afterwards.");
-        }
     }
 
     /**
@@ -487,23 +397,6 @@ record PlacementStatus(
         return waiting;
     }
 
-    /**
-     * Returns the members of a policy that have no node, so that a failover cannot count on them.
-     */
-    private Set<String> stuck(ClusterView view, String policy) {
-        Set<String> stuck = new TreeSet<>();
-        view.policy(policy).map(PolicyMembers::policy).stream()
-                .flatMap(its -> view.pods(its.namespace(), its.spec().selector()).stream())
-                .forEach(pod -> {
-                    @Nullable Member member = members.get(pod.key());
-                    if ((pod.isPending() || (member != null && member.change() == Move.NONE))
-                            && PlannedMembers.isMember(view, Set.of(policy), pod)) {
-                        stuck.add(pod.key());
-                    }
-                });
-        return stuck;
-    }
-
     private static boolean holdsAfterFailover(GoalChange goal, ClusterView after) {
         return goal.after()
                         .filter(outcome -> outcome.result() == PolicyStatus.Result.HOLD)
@@ -518,19 +411,5 @@ record PlacementStatus(
 
     static boolean fails(GoalChange goal) {
         return goal.after().filter(outcome -> outcome.result() == FAIL).isPresent();
-    }
-
-    /**
-     * Returns what is left of each database in a view from which the given domains were removed.
-     */
-    private static Map<String, DatabaseHealth> remaining(
-            List<String> lose, ClusterView view, Set<String> policies) {
-        Map<String, DatabaseHealth> left = new TreeMap<>();
-        for (String key : policies) {
-            view.policy(key)
-                    .ifPresent(policy ->
-                            left.put(key, RemainingService.after(lose).ofRolesInUse(view, policy)));
-        }
-        return left;
     }
 }

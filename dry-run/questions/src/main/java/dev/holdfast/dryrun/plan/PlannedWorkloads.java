@@ -2,6 +2,7 @@ package dev.holdfast.dryrun.plan;
 
 import dev.holdfast.dryrun.plan.PlacementReview.Member;
 import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.eviction.members.Recreation;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.WellKnown;
@@ -286,7 +287,7 @@ final class PlannedWorkloads {
             PlanObjections own) {
         ClusterView with = view;
         for (PodState pod : workload.pods()) {
-            if (pod.owner().isEmpty()
+            if (Recreation.of(view, pod) == Recreation.NO_CONTROLLER
                     && scope.drainedOrLost().stream().anyMatch(node -> pod.isOn(node.name()))) {
                 own.podCannotStart(
                         "no controller would recreate " + pod.key(),
