@@ -207,7 +207,7 @@ public final class NodeRemoval {
                 state.nodeCount() > MAX_TARGETS
                         ? new SplittableRandom(now.getEpochSecond()).nextInt(state.nodeCount())
                         : 0;
-        return new NextNodes(state, pending, now).allowed(seed);
+        return new NextNodes(state, pending, now).allowed(view, seed);
     }
 
     /** Describes a goal that holds with the member on its own node, and not on another. */

@@ -65,26 +65,11 @@ public final class RoomBesideCopies {
 
     /** Whether Holdfast refuses a pod all nodes without a copy of its replicated volumes. */
     public static boolean needsCopy(ClusterView view, PodState pod) {
-        return !requiredVolumes(view, pod).isEmpty();
-    }
-
-    private static List<DataVolume> requiredVolumes(ClusterView view, PodState pod) {
-        return view.policiesOf(pod).stream()
-                .filter(policy -> policy.enforces(pod))
-                .findFirst()
-                .map(policy ->
-                        PodLocality.required(
-                                view,
-                                policy.firstRoleOf(pod, policy.roles().getFirst().role()),
-                                pod))
-                .orElseGet(() -> PodLocality.required(view, pod))
-                .stream()
-                .filter(PodLocality::mayAttract)
-                .toList();
+        return !PodLocality.enforced(view, pod).isEmpty();
     }
 
     private List<NodeState> otherCopyNodes(PodState leaving) {
-        List<DataVolume> required = requiredVolumes(view, leaving);
+        List<DataVolume> required = PodLocality.enforced(view, leaving);
         PodState successor = Successor.of(view, leaving);
         return CurrentCopies.of(view, required).common().stream()
                 .map(id -> requireNonNull(view.node(id)))

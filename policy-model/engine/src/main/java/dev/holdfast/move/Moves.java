@@ -1,7 +1,7 @@
 package dev.holdfast.move;
 
 import dev.holdfast.eviction.EvictionAnswer;
-import dev.holdfast.eviction.members.GuardedRoles;
+import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.eviction.members.MemberDisks;
 import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.eviction.members.Recreation;
@@ -198,7 +198,8 @@ public final class Moves {
     }
 
     private MoveAnswer evicted(PodState pod, NodeState from, List<NodeState> wanted) {
-        EvictionAnswer eviction = GuardedRoles.of(view, pod, PodAction.MOVE, now);
+        // Also the roles that only warn: a move needs the yes that drain-check would give.
+        EvictionAnswer eviction = Eviction.of(view, pod, PodAction.MOVE, now);
         if (!eviction.outages().isEmpty()) {
             return stay(pod, Cause.OUTAGE, wanted);
         }

@@ -150,4 +150,20 @@ public final class PodLocality {
     public static Optional<Mode> label(PodState pod) {
         return Mode.of(pod.labels().get(WellKnown.LOCALITY));
     }
+
+    /** Returns the replicated volumes without whose copy Holdfast refuses a pod a node. */
+    public static List<DataVolume> enforced(ClusterView view, PodState pod) {
+        return view.policiesOf(pod).stream()
+                .filter(policy -> policy.enforces(pod))
+                .findFirst()
+                .map(policy ->
+                        required(
+                                view,
+                                policy.firstRoleOf(pod, policy.roles().getFirst().role()),
+                                pod))
+                .orElseGet(() -> required(view, pod))
+                .stream()
+                .filter(PodLocality::mayAttract)
+                .toList();
+    }
 }

@@ -58,15 +58,19 @@ public final class NextNodes {
      * Returns the nodes that the policies allow, and that would take the pod if they were empty.
      */
     public Stream<NodeState> allowed() {
-        return allowed(0);
+        return allowed(view, 0);
     }
 
-    /** The same, beginning at some place that the seed chooses. */
-    public Stream<NodeState> allowed(int seed) {
-        int[] ids = view.matching(next.constraints().affinity());
+    /**
+     * The same, beginning at some place that the seed chooses.
+     *
+     * @param known a view with at least these nodes. One that lasts remembers which nodes match
+     */
+    public Stream<NodeState> allowed(ClusterView known, int seed) {
+        int[] ids = known.matching(next.constraints().affinity());
         return IntStream.range(0, ids.length)
                 .map(i -> ids[(seed % ids.length + i) % ids.length])
-                .filter(id -> decision.objections().refusal(id).isEmpty())
+                .filter(id -> view.node(id) != null && decision.objections().refusal(id).isEmpty())
                 .mapToObj(id -> requireNonNull(view.node(id)))
                 .filter(node -> NodeFit.admits(view, next, node));
     }

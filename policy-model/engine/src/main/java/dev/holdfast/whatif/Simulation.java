@@ -2,13 +2,13 @@ package dev.holdfast.whatif;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.autoscaling.RoomBesideCopies;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.members.Recreation;
 import dev.holdfast.fit.EmptiestNodes;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Obstacle;
 import dev.holdfast.fit.Successor;
+import dev.holdfast.replica.PodLocality;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.status.StartTrouble;
@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,6 +117,39 @@ public final class Simulation {
                     var _ = drain.place(pod);
                 });
         return drain.outcomes();
+    }
+
+    /**
+     * Whether a drained pod starts elsewhere whatever becomes of the others, because more nodes
+     * take it than they can fill. In a large cluster that spares most drains a look at every node.
+     */
+    public static boolean surelyStarts(
+            ClusterView view, PodState pod, List<NodeState> drained, Instant now) {
+        List<PodState> others =
+                WhatIf.leaving(view, drained).stream()
+                        .filter(other -> !other.key().equals(pod.key()))
+                        .toList();
+        // The place of another member changes what their policy allows.
+        if (others.stream()
+                        .anyMatch(other ->
+                                !Collections.disjoint(view.policiesOf(other), view.policiesOf(pod)))
+                || Recreation.of(view, pod) != Recreation.AT_ONCE
+                || Successors.dependsOnOtherPods(pod)
+                || !VolumeInUse.of(view, pod).isEmpty()
+                || StartTrouble.of(view, pod, now).isPresent()) {
+            return false;
+        }
+        NodeFit room = new NodeFit(view);
+        NextNodes next = NextNodes.after(view, pod, now);
+        Set<String> closed = drained.stream().map(NodeState::name).collect(Collectors.toSet());
+        return next.allowed()
+                .filter(node ->
+                        !closed.contains(node.name())
+                                && room.takes(next.pod(), node)
+                                && !UsableNodes.lacksStorage(view, pod, node))
+                .skip(others.size())
+                .findAny()
+                .isPresent();
     }
 
     /** Returns the cluster with the pods that {@link #place} has placed. */
@@ -268,13 +303,11 @@ public final class Simulation {
             return new PodOutcome.NotRecreated(recreation(pod));
         }
         Optional<PodState> old = Optional.ofNullable(evicted.get(pod.key()));
-        Optional<NodeState> likely = places.likely();
-        if (likely.isPresent()) {
-            return old.map(ran -> onLikelyNode(ran, pod, places, likely.get()))
-                    .orElseGet(() -> new PodOutcome.Starts(likely.get()));
-        }
         WithoutNode without = new WithoutNode(view, room, pod, places);
-        return without.preemption(surroundings.budgets(), start)
+        return places.likely()
+                .<PodOutcome>map(PodOutcome.Starts::new)
+                .or(() -> without.preemption(surroundings.budgets(), start))
+                .map(placed -> old.map(ran -> ifItStarts(ran, pod, places, placed)).orElse(placed))
                 .or(() -> old.filter(this::getsNewNode).map(_ -> new PodOutcome.NeedsNewNode()))
                 .orElseGet(() -> without.pending(cordoned, /* knowsPriority= */ hasRun(pod)));
     }
@@ -286,8 +319,8 @@ public final class Simulation {
     }
 
     /** Checks what may keep a successor from starting although a node passes the filters. */
-    private PodOutcome onLikelyNode(
-            PodState old, PodState pod, PodPlaces places, NodeState likely) {
+    private PodOutcome ifItStarts(PodState old, PodState pod, PodPlaces places, PodOutcome placed) {
+        NodeState likely = placed.host().orElseThrow();
         Optional<Obstacle> trouble =
                 WhatIf.isOnDownNode(start, old)
                         ? Optional.empty()
@@ -305,8 +338,8 @@ public final class Simulation {
                                     "the storage system of its volumes is down there")),
                     List.of());
         }
-        if (!room.skews(pod, likely)) {
-            return new PodOutcome.Starts(likely);
+        if (placed instanceof PodOutcome.Preempts || !room.skews(pod, likely)) {
+            return placed;
         }
         // Several pods of one spread constraint have stopped, and another order may suit it.
         return places.bestPossible(node -> !room.skews(pod, node)).stream()
@@ -326,7 +359,7 @@ public final class Simulation {
     private boolean getsNewNode(PodState old) {
         return surroundings.getsNewNode().test(old)
                 && old.needs().affinity().isEmpty()
-                && !RoomBesideCopies.needsCopy(start, old)
+                && PodLocality.enforced(start, old).isEmpty()
                 && VolumeInUse.of(view, present(old)).isEmpty();
     }
 }

@@ -104,7 +104,7 @@ public final class Successors {
                 : rule.fix(home.name());
     }
 
-    private static boolean dependsOnOtherPods(PodState pod) {
+    static boolean dependsOnOtherPods(PodState pod) {
         PodNeeds needs = pod.needs();
         return !needs.spread().isEmpty()
                 || !needs.antiAffinity().isEmpty()
@@ -128,11 +128,17 @@ public final class Successors {
             return true;
         }
         Simulation back = new Simulation(view, fit, Simulation.Surroundings.NONE, view.time());
-        return !(back.outcome(next, back.places(next)) instanceof PodOutcome.Pending pending)
-                || !pending.afterWait().isEmpty()
-                || (autoscaled
-                        && pending.cause()
-                                .filter(cause -> cause.is(Obstacle.Kind.Full))
-                                .isPresent());
+        PodOutcome outcome = back.outcome(next, back.places(next));
+        if (outcome instanceof PodOutcome.Pending pending) {
+            return !pending.afterWait().isEmpty()
+                    || (autoscaled
+                            && pending.cause()
+                                    .filter(cause -> cause.is(Obstacle.Kind.Full))
+                                    .isPresent());
+        }
+        return outcome.host()
+                        .filter(node -> pins.isEmpty() || pins.contains(node.name()))
+                        .isPresent()
+                || pins.stream().anyMatch(pin -> fit.fits(next, requireNonNull(view.node(pin))));
     }
 }

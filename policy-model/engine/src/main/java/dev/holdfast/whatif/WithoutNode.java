@@ -218,9 +218,10 @@ record WithoutNode(ClusterView view, NodeFit room, PodState pod, PodPlaces place
         if (lower.isEmpty()) {
             return false;
         }
-        NodeFit emptied = new NodeFit(view);
-        lower.forEach(emptied::remove);
-        return emptied.fits(pod, node);
+        lower.forEach(room::remove);
+        boolean fits = room.fits(pod, node);
+        lower.forEach(other -> room.take(other, node));
+        return fits;
     }
 
     /** Whether only taints keep the pod from a node for which it has a toleration with Gt or Lt. */

@@ -34,9 +34,8 @@ import java.util.stream.IntStream;
  */
 final class CrowdedCluster {
     private static final long CPU = 1_000;
-    private static final Map<String, String> OPERATOR =
-            Map.of("app.kubernetes.io/name", "cloudnative-pg");
-    private static final List<Preset> PRESETS =
+    static final Map<String, String> OPERATOR = Map.of("app.kubernetes.io/name", "cloudnative-pg");
+    static final List<Preset> PRESETS =
             Presets.builtIn().stream().filter(preset -> preset.name().equals("postgres")).toList();
 
     private final Random random;

@@ -1,6 +1,7 @@
 package dev.holdfast.app.oneanswer;
 
 import static dev.holdfast.testkit.Answers.NOW;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.autoscaling.NodeRemoval;
@@ -18,7 +19,9 @@ import dev.holdfast.dryrun.plan.PlacementReview.Verdict;
 import dev.holdfast.dryrun.waves.DrainPlan;
 import dev.holdfast.dryrun.waves.WaveOptions;
 import dev.holdfast.dryrun.waves.Waves;
+import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.eviction.members.GuardedRoles;
+import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Successor;
 import dev.holdfast.guard.Guard;
@@ -81,6 +84,7 @@ final class OneOutcomeTest {
         forAllClusters(cluster -> {
             Questions questions = cluster.questions();
             String tab = Tabs.nodes(questions);
+            checkShortcut(cluster);
             for (String node : cluster.nodes()) {
                 compare(questions, List.of(node))
                         .forEach(sentence -> assertThat(tab).contains(sentence));
@@ -91,6 +95,20 @@ final class OneOutcomeTest {
                             cluster.nodes().stream().filter(node -> node.startsWith("a")).toList());
         });
         assertThat(KINDS).allMatch(kind -> said.stream().anyMatch(it -> it.contains(kind)));
+    }
+
+    private static void checkShortcut(CrowdedCluster cluster) {
+        ClusterView view = cluster.view();
+        for (PodState pod : cluster.members()) {
+            List<NodeState> node = List.of(requireNonNull(view.node(pod.node().orElseThrow())));
+            if (Simulation.surelyStarts(view, pod, node, NOW)) {
+                assertThat(
+                                Simulation.ofDrain(view, node, Simulation.Surroundings.NONE, NOW)
+                                        .get(pod.key()))
+                        .as("sure start of %s", pod.name())
+                        .isInstanceOf(PodOutcome.Starts.class);
+            }
+        }
     }
 
     /** Compares the answers about one drain, and returns their sentences about its pods. */
@@ -212,7 +230,11 @@ final class OneOutcomeTest {
                                 .obstacle(pod, cluster.nodes())
                                 .map(StayReason::cause);
                 if (stay.isEmpty() || stay.get() == StayReason.Cause.EVICTION_REFUSED) {
-                    assertThat(stay.isPresent()).as("move of %s", pod.name()).isEqualTo(refused);
+                    // A move also heeds the roles that only warn, as drain-check does.
+                    boolean warned = !Eviction.of(view, pod, PodAction.MOVE, NOW).allowed();
+                    assertThat(stay.isPresent())
+                            .as("move of %s", pod.name())
+                            .isEqualTo(refused || warned);
                 }
                 if (new Moves(view, view.policiesOf(pod).getFirst(), new NodeFit(view)::takes, NOW)
                                 .of(pod)

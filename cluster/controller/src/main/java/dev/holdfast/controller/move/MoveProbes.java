@@ -5,7 +5,6 @@ import dev.holdfast.eviction.members.Recreation;
 import dev.holdfast.move.Move;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.database.PodCreator;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -42,9 +41,9 @@ record MoveProbes(MoveApi api, MoveRoom room) {
                     RETRY_DELAY);
         }
         // The view lacks the operator's namespace.
-        if (PodCreator.of(next.view(), move.pod())
+        if (Recreation.operator(next.view(), move.pod())
                 .filter(operator ->
-                        operator.isDownAmong(api.podsWith(operator.labels()), next.view()))
+                        Recreation.areDown(next.view(), api.podsWith(operator.labels())))
                 .isPresent()) {
             return new Wait(
                     MoveState.NoController,

@@ -26,7 +26,9 @@ import dev.holdfast.whatif.Simulation;
 import dev.holdfast.whatif.Successors;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -59,6 +61,7 @@ public final class DrainAssessor {
     private final Simulation.Surroundings surroundings;
     private final Successors successors;
     private final StoppedApplications applications;
+    private final Map<List<String>, SortedMap<String, PodOutcome>> simulated = new HashMap<>();
     private @Nullable JointDrain none;
     private @Nullable Set<String> givingUpCopies;
     private @Nullable List<VolumeRepair> rebuilding;
@@ -113,7 +116,7 @@ public final class DrainAssessor {
         this.holds = new BudgetHolds(situation, databases);
 
         this.surroundings = situation.surroundings(view);
-        this.applications = new StoppedApplications(situation, view, surroundings);
+        this.applications = new StoppedApplications(situation, view, this::simulated);
         this.successors = new Successors(view, surroundings.getsNewNode());
     }
 
@@ -173,13 +176,22 @@ public final class DrainAssessor {
     }
 
     /** Simulates the drain of some nodes. That looks at every node for each of their members. */
+    public SortedMap<String, PodOutcome> simulated(List<String> nodes) {
+        return simulated.computeIfAbsent(
+                nodes,
+                _ ->
+                        Simulation.ofDrain(
+                                view,
+                                nodes.stream()
+                                        .map(node -> requireNonNull(view.node(node), node))
+                                        .toList(),
+                                surroundings,
+                                situation.now()));
+    }
+
+    /** Returns what is worth saying of the pods of some drained nodes. */
     public DrainOutcomes outcomes(List<String> nodes) {
-        return outcomes(
-                Simulation.ofDrain(
-                        view,
-                        nodes.stream().map(node -> requireNonNull(view.node(node), node)).toList(),
-                        surroundings,
-                        situation.now()));
+        return outcomes(simulated(nodes));
     }
 
     /** Returns what is worth saying of the outcomes of a simulated drain. */

@@ -10,22 +10,20 @@ import dev.holdfast.eviction.members.AcceptedPauses;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.eviction.members.Recreation;
-import dev.holdfast.fit.NodeFit;
-import dev.holdfast.fit.Successor;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.replica.HostData;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.PodState;
 import dev.holdfast.whatif.PodOutcome;
 import dev.holdfast.whatif.Simulation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
+import java.util.SortedMap;
+import java.util.function.Function;
 
 /**
  * A drain may stop a database that needs all its members, such as a single pod, because that pod
@@ -34,16 +32,19 @@ import java.util.stream.IntStream;
 public final class StoppedApplications {
     private final Situation situation;
     private final ClusterView view;
-    private final Simulation.Surroundings surroundings;
-    private final NodeFit room;
+    private final Function<List<String>, SortedMap<String, PodOutcome>> drains;
     private final Map<List<Object>, EvictionAnswer> known = new HashMap<>();
 
+    /**
+     * @param drains simulates the drain of some nodes
+     */
     StoppedApplications(
-            Situation situation, ClusterView view, Simulation.Surroundings surroundings) {
+            Situation situation,
+            ClusterView view,
+            Function<List<String>, SortedMap<String, PodOutcome>> drains) {
         this.situation = situation;
         this.view = view;
-        this.surroundings = surroundings;
-        this.room = new NodeFit(view);
+        this.drains = drains;
     }
 
     /**
@@ -63,46 +64,41 @@ public final class StoppedApplications {
                 || HostData.isOnNode(view, member)
                 || situation.mayBeDown(view, member)
                 || Exemption.holdsFor(member, situation.now())
-                || fitsElsewhere(member, nodes)
-                || Eviction.of(view, member, PodAction.DRAIN, situation.now())
-                        .outages()
-                        .isEmpty()) {
+                || Eviction.of(view, member, PodAction.DRAIN, situation.now()).outages().isEmpty()
+                || Simulation.surelyStarts(
+                        view,
+                        member,
+                        nodes.stream().map(node -> requireNonNull(view.node(node))).toList(),
+                        situation.now())) {
             return EvictionAnswer.ALLOWED;
         }
-        PodOutcome outcome =
-                Simulation.ofDrain(
-                                view,
-                                nodes.stream()
-                                        .map(node -> requireNonNull(view.node(node)))
-                                        .toList(),
-                                surroundings,
-                                situation.now())
-                        .get(member.key());
-        if (!(outcome instanceof PodOutcome.Pending)) {
+        PodOutcome outcome = requireNonNull(drains.apply(nodes).get(member.key()));
+        if (outcome.host().isPresent() || outcome instanceof PodOutcome.NeedsNewNode) {
             return EvictionAnswer.ALLOWED;
         }
+        boolean unknown = outcome instanceof PodOutcome.Unknown;
+        boolean recreated = !(outcome instanceof PodOutcome.NotRecreated);
         Reason reason =
                 Reason.of(
                         ReasonCode.STAYS_PENDING,
-                        "%s would stay Pending, and its workload would be down until the drain is over (%s)"
-                                .formatted(member.key(), DrainOutcomes.cause(outcome)),
+                        "%s %s stay %s (%s)"
+                                .formatted(
+                                        member.key(),
+                                        unknown ? "may" : "would",
+                                        recreated
+                                                ? "Pending, and its workload would be down until the drain is over"
+                                                : "down, and its workload with it",
+                                        DrainOutcomes.cause(outcome)),
                         List.of(
                                 new Remedy.InWords(
-                                        "add a node that %s can run on, or make room for it on one"
-                                                .formatted(member.key())),
+                                        recreated
+                                                ? "add a node that %s can run on, or make room for it on one"
+                                                        .formatted(member.key())
+                                                : "first get its operator to work again"),
                                 AcceptedPauses.remedy(view, member)));
-        return new EvictionAnswer(EvictionResult.REFUSED, List.of(reason), List.of());
-    }
-
-    /** Spares nearly all pods the simulation, which looks at every node. */
-    private boolean fitsElsewhere(PodState member, List<String> nodes) {
-        PodState next = Successor.of(view, member);
-        NodeAffinity ofVolume =
-                UsableNodes.volumeAffinities(view, next).stream()
-                        .findFirst()
-                        .orElse(NodeAffinity.ANYWHERE);
-        return IntStream.of(view.matching(ofVolume))
-                .mapToObj(id -> requireNonNull(view.node(id)))
-                .anyMatch(node -> !nodes.contains(node.name()) && room.takes(next, node));
+        return new EvictionAnswer(
+                unknown ? EvictionResult.UNKNOWN : EvictionResult.REFUSED,
+                List.of(reason),
+                List.of());
     }
 }

@@ -55,6 +55,10 @@ final class LackOfRoom {
                         && surroundings.getsNewNode().test(pod));
     }
 
+    PodShapes shapes() {
+        return shapes;
+    }
+
     boolean isAccepted(PodState pod) {
         return situation.mayBeDown(shapes.view(), pod);
     }

@@ -34,13 +34,13 @@ public final class StatelessWorkloads {
     private final Map<String, List<String>> byNode;
 
     public StatelessWorkloads(Situation situation, Databases databases) {
-        this(situation, new PodShapes(databases.view()));
+        this(new LackOfRoom(situation, new PodShapes(databases.view())));
     }
 
-    StatelessWorkloads(Situation situation, PodShapes shapes) {
+    StatelessWorkloads(LackOfRoom lacks) {
+        this.shapes = lacks.shapes();
         this.view = shapes.view();
-        this.shapes = shapes;
-        this.lacks = new LackOfRoom(situation, shapes);
+        this.lacks = lacks;
         // One pod that is being replaced makes two, but of two ReplicaSets.
         Set<List<Object>> owners = new HashSet<>();
         Set<String> several = new HashSet<>();

@@ -78,7 +78,7 @@ final class WavePlanner {
                         shapes,
                         lacks,
                         new ClusterServices(view),
-                        new StatelessWorkloads(situation, shapes),
+                        new StatelessWorkloads(lacks),
                         assessor.applications(),
                         options.max(),
                         true);

@@ -1,8 +1,12 @@
 package dev.holdfast.eviction.members;
 
+import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.database.PodCreator;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Whether something makes a successor for a pod that stops. Drains, plans and moves all ask here.
@@ -24,11 +28,11 @@ public enum Recreation {
         if (pod.owner().isEmpty() || pod.isOwnedBy("Pod")) {
             return NO_CONTROLLER;
         }
-        return PodCreator.of(view, pod)
+        return operator(view, pod)
                 .map(operator ->
                         operator.paused()
                                 ? OPERATOR_PAUSED
-                                : operator.isDown(view) ? OPERATOR_DOWN : AT_ONCE)
+                                : isDown(view, operator) ? OPERATOR_DOWN : AT_ONCE)
                 .orElse(AT_ONCE);
     }
 
@@ -47,5 +51,46 @@ public enum Recreation {
             case OPERATOR_PAUSED ->
                     "only its operator recreates it, and that is paused for this database";
         };
+    }
+
+    /**
+     * Returns the operator that would create a pod's successor; empty if a controller of Kubernetes
+     * does.
+     */
+    public static Optional<PodCreator> operator(ClusterView view, PodState pod) {
+        return pod.isOwnedBy("StatefulSet") || pod.isOwnedBy("ReplicaSet")
+                ? Optional.empty()
+                : Optional.ofNullable(
+                        view.facts(pod.namespace()).needs().creators().get(pod.name()));
+    }
+
+    private static boolean isDown(ClusterView view, PodCreator operator) {
+        LabelSelector selector = new LabelSelector(operator.labels(), List.of());
+        return view.shared(
+                Boolean.class,
+                operator,
+                () ->
+                        areDown(
+                                view,
+                                view.namespaces().stream()
+                                        .flatMap(namespace ->
+                                                view.pods(namespace, selector).stream())
+                                        .toList()));
+    }
+
+    /**
+     * Whether an operator is down, judged by its pods. One without any may run outside the cluster.
+     */
+    public static boolean areDown(ClusterView view, List<PodState> operators) {
+        List<PodState> unfinished = operators.stream().filter(pod -> !pod.finished()).toList();
+        return !unfinished.isEmpty()
+                && unfinished.stream()
+                        .noneMatch(pod ->
+                                pod.ready()
+                                        && !pod.terminating()
+                                        && pod.node()
+                                                .map(view::node)
+                                                .map(NodeState::ready)
+                                                .orElse(true));
     }
 }
