@@ -583,14 +583,11 @@
       </properties>
     </profile>
     <profile>
-      <!-- All short tests with all their seeds, the formatter, Error Prone and NullAway. Its classes have directories of their own, so that none escapes the checks. -->
-      <id>all</id>
+      <!-- Error Prone and NullAway. Its classes have directories of their own, so that none escapes the checks. -->
+      <id>checked</id>
       <properties>
         <classes.directory>${project.build.directory}/checked</classes.directory>
         <test.classes.directory>${project.build.directory}/checked-tests</test.classes.directory>
-        <test.effort />
-        <test.excluded.tags />
-        <it.classes>**/*IT.java, **/*KT.java</it.classes>
       </properties>
       <build>
         <plugins>
@@ -635,6 +632,19 @@
               </execution>
             </executions>
           </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- All short tests with all their seeds, and the formatter. -->
+      <id>all</id>
+      <properties>
+        <test.effort />
+        <test.excluded.tags />
+        <it.classes>**/*IT.java, **/*KT.java</it.classes>
+      </properties>
+      <build>
+        <plugins>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>

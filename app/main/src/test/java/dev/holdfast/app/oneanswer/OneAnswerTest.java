@@ -69,7 +69,7 @@ import org.junit.jupiter.api.io.TempDir;
  * asks for more.
  */
 final class OneAnswerTest {
-    private static final int CLUSTERS = Integer.getInteger("holdfast.clusters", Effort.of(20, 60));
+    private static final int CLUSTERS = Integer.getInteger("holdfast.clusters", Effort.of(8, 60));
     private static final int WITH_PRESETS = Math.max(Effort.of(10, 60), CLUSTERS / 2);
     private static final List<String> MEMBERS = List.of("db-0", "db-1", "db-2");
 

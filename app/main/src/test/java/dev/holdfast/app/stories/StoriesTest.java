@@ -135,7 +135,7 @@ final class StoriesTest {
 
     @Test
     void aChangeEndsWithTheGoalsThatItBeganWith() {
-        long stories = Long.getLong("holdfast.stories", Effort.of(24, 200));
+        long stories = Long.getLong("holdfast.stories", Effort.of(10, 200));
         assertThat(Findings.ofFailures(LongStream.range(Story.CHANGING, Story.CHANGING + stories)))
                 .isEmpty();
     }

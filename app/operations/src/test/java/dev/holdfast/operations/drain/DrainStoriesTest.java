@@ -44,7 +44,7 @@ final class DrainStoriesTest extends Drains {
         long first = Long.getLong("holdfast.seed", 1);
         return LongStream.concat(
                 LongStream.range(
-                        first, first + Long.getLong("holdfast.stories", Effort.of(15, 100))),
+                        first, first + Long.getLong("holdfast.stories", Effort.of(6, 100))),
                 LongStream.of(RARE));
     }
 

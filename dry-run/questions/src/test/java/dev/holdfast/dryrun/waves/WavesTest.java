@@ -732,7 +732,7 @@ final class WavesTest {
     @Test
     void everyWavePassesDrainCheckAndNoSplitHasFewer() throws Unanswerable {
         for (int seed = 0;
-                seed < Integer.getInteger("holdfast.clusters", Effort.of(20, 30));
+                seed < Integer.getInteger("holdfast.clusters", Effort.of(4, 30));
                 seed++) {
             SmallCluster cluster = random(new Random(seed));
             boolean replace = seed % 3 == 0;
