@@ -206,6 +206,21 @@ class RemediesTest {
     }
 
     @Test
+    void membersThatShareAVolumeAreNotToldToTakeTurns() {
+        database(THREE, 3);
+        cluster.db("db-1@a1")
+                .replicated("db-0", Amount.Word.One, "a1", "b1", "c1")
+                .mount("db-1", "data-db-0");
+
+        assertThat(remedy(evict("db-0", "db-1")))
+                .isInstanceOfSatisfying(
+                        Remedy.InWords.class,
+                        words ->
+                                assertThat(words.text())
+                                        .startsWith("give db-0 and db-1 a volume each"));
+    }
+
+    @Test
     void nobodyWaitsWhereNoMemberIsDown() {
         database(THREE, 3);
 

@@ -12,9 +12,11 @@ import java.io.PipedReader;
 import java.io.PipedWriter;
 import java.io.PrintWriter;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -131,6 +133,28 @@ final class PageCommandIT {
         var form = HttpRequest.BodyPublishers.ofString("action=drain&target=a1");
 
         assertThat(send(to("./try").POST(form)).body()).contains("id=\"verdict\"");
+    }
+
+    @Test
+    void aHarmlessManifestLeavesTheVerdictOfADrain() throws Exception {
+        String manifest =
+                URLEncoder.encode(
+                        "{apiVersion: v1, kind: ConfigMap, metadata: {name: x, namespace: db}}",
+                        StandardCharsets.UTF_8);
+        for (String more : List.of("", "&manifest=" + manifest)) {
+            assertThat(tried("action=drain&target=c3" + more))
+                    .contains("the drain makes no goal worse");
+            assertThat(tried("action=drain&target=c1" + more))
+                    .contains(
+                            "the drain is allowed, but cassandra/dc1-r3-sts-0 is down meanwhile",
+                            "wiki-0");
+        }
+    }
+
+    private String tried(String form) throws Exception {
+        return send(to("./try").POST(HttpRequest.BodyPublishers.ofString(form)))
+                .body()
+                .replaceAll("<[^>]*>", "");
     }
 
     @Test
