@@ -42,7 +42,7 @@ final class RecordedStorageTest {
                     replicas that held data once | never-attached | lastHealthyAt: '' | lastHealthyAt: '2026-12-30T05:00:00Z' | why two/two-6f4c4fcdd9-2wstp | 0 | n2 Rebuilding
                     a cordon moves the last copy | block-for-eviction | ^ | # | drain-check n4 | 1 | kubectl cordon n4
                     no node takes the last copy | block-for-eviction | allowScheduling: true | allowScheduling: false | drain n4 --dry-run | 1 | cannot be drained
-                    strict-local is never moved | strict-local | block-if-contains-last-replica | block-for-eviction | drain n1 --dry-run | 1 | dataLocality: strict-local ties
+                    strict-local is never moved | strict-local | block-if-contains-last-replica | block-for-eviction | drain n1 --dry-run | 1 | dataLocality: strict-local causes
                     peers that are connected | made-linstor-standalone | false, message: StandAlone | true, message: Connected | drain-check a1 --replace | 0 | may be replaced
                     only the writer is cut off | made-linstor-standalone | a1: .connected: false | a1: {connected: true | why db/db-1 | 0 | a1 Current, b1 Unknown
                     no side is in use | made-linstor-standalone | in_use: true | in_use: false | why db/db-1 | 0 | a1 Unknown, b1 Unknown
