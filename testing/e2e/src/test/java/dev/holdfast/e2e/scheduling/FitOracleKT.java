@@ -82,14 +82,14 @@ final class FitOracleKT {
 
     @Test
     void whyAndPlanNameTheNodesThatKubeSchedulerOffers() throws IOException {
-        compare(0, 2);
+        compare(0, 1);
     }
 
     @Test
     @Tag("full")
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void theyDoSoForTwoThousandPods() throws IOException {
-        compare(2, 22);
+        compare(1, 22);
     }
 
     @Test

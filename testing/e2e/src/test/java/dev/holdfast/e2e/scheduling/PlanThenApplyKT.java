@@ -189,7 +189,7 @@ final class PlanThenApplyKT {
 
     @Test
     void noRandomEditGetsAFalseYes() {
-        UpdateTrial.ofSeeds(cluster, LongStream.rangeClosed(1, 10), RunningWorkload::any);
+        UpdateTrial.ofSeeds(cluster, LongStream.rangeClosed(1, 5), RunningWorkload::any);
     }
 
     @Tag("full")

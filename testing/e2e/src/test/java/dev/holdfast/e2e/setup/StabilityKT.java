@@ -51,6 +51,10 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class StabilityKT {
     private static final String RELEASES = "dev.holdfast.app.Release#all";
+
+    /** What each release's namespace held under the old definitions. */
+    private static final Map<String, Map<String, JsonNode>> BEFORE = new TreeMap<>();
+
     private static final JsonMapper JSON = new JsonMapper();
     private static final String OURS = "dpp,placementledgers";
 
@@ -101,10 +105,9 @@ class StabilityKT {
     @MethodSource(RELEASES)
     void storedObjectsSurviveTheUpgradeOfTheDefinitions(Release release) throws IOException {
         String namespace = release.toString();
-        store(release);
-        Map<String, JsonNode> before = contents(namespace);
+        storeAllAndUpgrade();
+        Map<String, JsonNode> before = BEFORE.getOrDefault(namespace, Map.of());
 
-        upgradeDefinitions();
         // The API server drops unknown fields for good when it writes an object.
         kubectl("annotate", "-n", namespace, "--all", OURS, "written=again");
 
@@ -189,10 +192,7 @@ class StabilityKT {
     @Test
     void anInstallationFollowsTheStoredPoliciesAndExportsTheMetrics() throws IOException {
         List.of("a", "b", "c").forEach(zone -> cluster.addNodes(zone, 2));
-        for (Release release : Release.all()) {
-            store(release);
-        }
-        upgradeDefinitions();
+        storeAllAndUpgrade();
         startPodWithLocality();
         Installed installed = Installed.oneOf(cluster, Manifests.INSTALL, Holdfast.program());
         for (Release release : Release.all()) {
@@ -275,12 +275,20 @@ class StabilityKT {
     /**
      * Stores the objects of a release under the last release's definitions, unless they are there.
      */
-    private void store(Release release) throws IOException {
-        if (cluster.client().namespaces().withName(release.toString()).get() != null) {
-            return;
+    /** Once for all releases: the API server takes long to serve changed definitions. */
+    private void storeAllAndUpgrade() throws IOException {
+        if (BEFORE.isEmpty()) {
+            kubectl("apply", "-f", oldDefinitions());
+            for (Release release : Release.all()) {
+                store(release);
+                BEFORE.put(release.toString(), contents(release.toString()));
+            }
+            upgradeDefinitions();
         }
+    }
+
+    private void store(Release release) throws IOException {
         kubectl("create", "namespace", release.toString());
-        kubectl("apply", "-f", oldDefinitions());
         String manifest = manifest(release);
         String[] apply = {"apply", "--validate=strict", "-f", manifest};
 
