@@ -3,11 +3,13 @@ package dev.holdfast.operations.drain;
 import static dev.holdfast.operations.drain.NodeSteps.names;
 
 import dev.holdfast.dryrun.waves.StatelessWorkloads;
+import dev.holdfast.eviction.members.Recreation;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.operations.drain.DrainProgress.Event;
 import dev.holdfast.operations.drain.NodeStep.Stage;
 import dev.holdfast.status.Wording;
+import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,8 +24,8 @@ import java.util.stream.Collectors;
 
 /**
  * Evicts the pods from the nodes of a {@link Wave}. Each round asks {@link WaveApproval} first, and
- * refused evictions are retried later. A storage system's pod goes last, and the last Ready pod of
- * a workload waits for a replacement.
+ * refused evictions are retried later. A storage system's pod goes last, an operator's after the
+ * pods that it creates, and the last Ready pod of a workload waits for a replacement.
  *
  * <p>A pod that tolerates the cordon stays once it has returned three times. The pods of a virtual
  * machine's hot-plugged disks are left to KubeVirt.
@@ -118,10 +120,26 @@ final class WaveEvictions {
         }
     }
 
-    /** A storage system's pod goes last: the others need their volumes until they have ended. */
+    /** Whether a pod must stay until others have left its node. */
     private boolean servesOthers(NodeStep step, PodState pod, List<PodState> left) {
+        return cluster.nodes().getOrDefault(step.name, step.node).ready()
+                && (servesVolumes(pod, left) || operates(pod, left));
+    }
+
+    /** An operator that is evicted during its switchover leaves the clients without a primary. */
+    private boolean operates(PodState pod, List<PodState> left) {
+        ClusterView known = approval.seen().databases().view();
+        return pod.ready()
+                && left.stream()
+                        .filter(other -> !other.terminating())
+                        .flatMap(other -> Recreation.operator(known, other).stream())
+                        .anyMatch(operator ->
+                                pod.labels().entrySet().containsAll(operator.labels().entrySet()));
+    }
+
+    /** A storage system's pod goes last: the others need their volumes until they have ended. */
+    private boolean servesVolumes(PodState pod, List<PodState> left) {
         return isOfStorage(pod)
-                && cluster.nodes().getOrDefault(step.name, step.node).ready()
                 && left.stream()
                         .anyMatch(other ->
                                 !other.claims().isEmpty()

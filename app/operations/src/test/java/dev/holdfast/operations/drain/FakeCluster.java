@@ -12,6 +12,7 @@ import dev.holdfast.kube.PodRef;
 import dev.holdfast.operations.longhorn.LonghornApi;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
+import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.testkit.Answers;
@@ -66,6 +67,7 @@ final class FakeCluster implements DrainCluster, DrainJournal, NodeCommands {
     final Set<String> silent = new HashSet<>();
     List<Entry> entries = List.of();
     Optional<List<WipedNode>> wiped = Optional.of(List.of());
+    List<Preset> presets = List.of();
     Function<PodState, Optional<String>> guard = _ -> Optional.empty();
     Function<String, Optional<Ending>> command =
             node -> {
@@ -305,7 +307,7 @@ final class FakeCluster implements DrainCluster, DrainJournal, NodeCommands {
     @Override
     public synchronized Questions look(Predicate<PodState> about) {
         return new Questions(
-                new Situation(state.view(), List.of(), PresetResources.NONE, now, true, List.of())
+                new Situation(state.view(), presets, PresetResources.NONE, now, true, List.of())
                         .with(budgets));
     }
 
