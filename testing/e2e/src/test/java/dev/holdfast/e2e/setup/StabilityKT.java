@@ -272,9 +272,6 @@ class StabilityKT {
         return Arrays.asList(metric.split("[{,}]"));
     }
 
-    /**
-     * Stores the objects of a release under the last release's definitions, unless they are there.
-     */
     /** Once for all releases: the API server takes long to serve changed definitions. */
     private void storeAllAndUpgrade() throws IOException {
         if (BEFORE.isEmpty()) {
@@ -287,6 +284,7 @@ class StabilityKT {
         }
     }
 
+    /** Stores the objects of a release under the last release's definitions. */
     private void store(Release release) throws IOException {
         kubectl("create", "namespace", release.toString());
         String manifest = manifest(release);
