@@ -55,8 +55,8 @@
     <jmh.version>1.37</jmh.version>
     <!-- Arguments of the JVM that runs tests. Huge pages save page faults; only Linux knows that option. -->
     <test.jvm.arguments>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off ${test.effort} ${test.agent}</test.jvm.arguments>
-    <!-- Without the profile "all": a few seeds of each property, no unit tests with the JUnit tag "slow", and only the main calls over sockets. -->
-    <test.effort>-Dholdfast.brief=true</test.effort>
+    <!-- Without the profile "all": a tenth of the cases, no unit tests with the JUnit tag "slow", and only the main calls over sockets. -->
+    <test.effort>-Dholdfast.effort=brief</test.effort>
     <test.excluded.tags>slow</test.excluded.tags>
     <it.classes>**/DemoIT.java, **/DryRunEndpointIT.java, **/MainCallsIT.java</it.classes>
     <!-- For scripts/coverage. -->
@@ -636,10 +636,10 @@
       </build>
     </profile>
     <profile>
-      <!-- All short tests with all their seeds, and the formatter. -->
+      <!-- All short tests with all their cases, and the formatter. -->
       <id>all</id>
       <properties>
-        <test.effort />
+        <test.effort>-Dholdfast.effort=cases</test.effort>
         <test.excluded.tags />
         <it.classes>**/*IT.java, **/*KT.java</it.classes>
       </properties>

@@ -40,7 +40,7 @@ public record FieldCase(Path folder, JsonNode fields) {
     }
 
     static List<List<String>> someClusters() throws IOException {
-        return Effort.some(clusters().toList());
+        return Effort.cases(clusters().toList());
     }
 
     private List<String> cluster() {

@@ -41,7 +41,7 @@ final class FieldCasesTest {
         } else {
             survivesRight(one, run);
         }
-        if (Effort.IS_WHOLE) {
+        if (Effort.triesAllCases()) {
             Run fromDump = fromDump(command);
             // A dump lacks most of a pod template. Where that matters, its plan must say so.
             if (fromDump.out()

@@ -29,7 +29,7 @@ final class RecordedLinstorTest {
 
     static List<Path> states() throws IOException {
         try (Stream<Path> all = Files.list(STATES)) {
-            return Effort.some(all.filter(Files::isDirectory).sorted().toList());
+            return Effort.cases(all.filter(Files::isDirectory).sorted().toList());
         }
     }
 

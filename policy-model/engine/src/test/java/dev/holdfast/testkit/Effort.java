@@ -4,12 +4,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * How much a property tries: a little in {@code ./verify}, and all with the Maven profile {@code
- * all}.
+ * How much a test tries. A property tries a little, except in {@code ./verify --full}. Of cases
+ * with known answers, only a plain {@code ./verify} leaves some out.
  */
 public final class Effort {
+    private static final String LEVEL = System.getProperty("holdfast.effort", "whole");
+
     /** A brief run may reach no case of some kind, so only a whole one counts them. */
-    public static final boolean IS_WHOLE = !Boolean.getBoolean("holdfast.brief");
+    public static final boolean IS_WHOLE = LEVEL.equals("whole");
 
     private Effort() {}
 
@@ -17,11 +19,21 @@ public final class Effort {
         return IS_WHOLE ? whole : brief;
     }
 
-    /** All, or every tenth. */
+    /** The inputs of a property: all, or every tenth. */
     public static <T> List<T> some(List<T> all) {
-        return IntStream.range(0, all.size())
-                .filter(i -> IS_WHOLE || i % 10 == 0)
-                .mapToObj(all::get)
-                .toList();
+        return IS_WHOLE ? all : everyTenth(all);
+    }
+
+    /** The same for cases with known answers. */
+    public static <T> List<T> cases(List<T> all) {
+        return triesAllCases() ? all : everyTenth(all);
+    }
+
+    public static boolean triesAllCases() {
+        return !LEVEL.equals("brief");
+    }
+
+    private static <T> List<T> everyTenth(List<T> all) {
+        return IntStream.range(0, all.size()).filter(i -> i % 10 == 0).mapToObj(all::get).toList();
     }
 }

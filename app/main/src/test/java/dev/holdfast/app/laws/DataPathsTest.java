@@ -107,7 +107,7 @@ final class DataPathsTest {
     @TempDir Path folder;
 
     static Stream<String> rows() {
-        return Effort.some(TABLE.lines().toList()).stream();
+        return Effort.cases(TABLE.lines().toList()).stream();
     }
 
     @ParameterizedTest

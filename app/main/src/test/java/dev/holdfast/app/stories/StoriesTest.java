@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -128,9 +127,8 @@ final class StoriesTest {
     }
 
     @Test
-    @Tag("slow")
     void noMoreLostWritesAreExcusedThanKubernetesHides() {
-        assertThat(Findings.ofLocalDisks(120, 0)).isEmpty();
+        assertThat(Findings.ofLocalDisks(Effort.of(6, 120), 0)).isEmpty();
     }
 
     @Test
