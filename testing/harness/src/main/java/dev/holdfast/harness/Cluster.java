@@ -241,8 +241,8 @@ public final class Cluster {
         return addLonghorn(storageClass, new SimulatedLonghorn.StorageClass(1, true));
     }
 
-    private SimulatedLonghorn addLonghorn(
-            String name, SimulatedLonghorn.StorageClass storageClass) {
+    /** A StorageClass of that Longhorn with any parameters. */
+    public SimulatedLonghorn addLonghorn(String name, SimulatedLonghorn.StorageClass storageClass) {
         LonghornObjects.definitions().forEach(this::applyCrd);
         apply(
                 """
