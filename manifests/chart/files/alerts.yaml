@@ -51,9 +51,10 @@ groups:
       runbook: docs/alerts/HoldfastDataUnavailable.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastDataUnavailable"
   - alert: HoldfastDataUnknown
-    # A policy that cannot be read, or whose namespace cannot be listed, has no counters.
+    # A policy that cannot be read, or whose namespace cannot be listed, has no counters. No repair makes a guess certain.
     expr: |
       sum by (policy, role) (rate(holdfast_service_level_seconds_total{what="goals", result="unknown"}[5m])) > 0.5
+          unless on (policy) max by (policy) (last_over_time(holdfast_database_guessed[5m])) == 1
         or max by (policy) (last_over_time(holdfast_database_unknown[5m])) == 1 unless on (policy) holdfast_service_level_seconds_total
     for: 30m
     labels:
@@ -88,6 +89,28 @@ groups:
       summary: "Namespace {{ $labels.database_namespace }} has pods with locality Required on nodes without a current copy of their volume. Count: {{ $value }}."
       runbook: docs/alerts/HoldfastRequiredPodRemote.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastRequiredPodRemote"
+  - alert: HoldfastPodsStayRemote
+    expr: |
+      (max by (database_namespace) (holdfast_locality_left_remote_pods)
+        or max by (database_namespace) (last_over_time(holdfast_locality_left_remote_pods[5m])) unless on () holdfast:leader:settled) > 0
+    for: 1d
+    labels:
+      severity: warning
+      namespace: "{{ $labels.database_namespace }}"
+    annotations:
+      summary: "For a day, namespace {{ $labels.database_namespace }} has had remote pods that Holdfast will not move. Count: {{ $value }}."
+      runbook: docs/alerts/HoldfastPodsStayRemote.md
+      runbook_url: "http://localhost:9445/runbook?alert=HoldfastPodsStayRemote"
+  - alert: HoldfastHintKeepsNode
+    expr: max by (marked_pod, drifted_node) (last_over_time(holdfast_autoscaler_kept_nodes[5m])) == 1
+    for: 1h
+    labels:
+      severity: warning
+      namespace: '{{ reReplaceAll "/.*" "" $labels.marked_pod }}'
+    annotations:
+      summary: "Karpenter does not replace the drifted node {{ $labels.drifted_node }}, because {{ $labels.marked_pod }} may not be evicted."
+      runbook: docs/alerts/HoldfastHintKeepsNode.md
+      runbook_url: "http://localhost:9445/runbook?alert=HoldfastHintKeepsNode"
   - alert: HoldfastGenerationFailing
     expr: |
       (max by (database_namespace) (holdfast_generated_failing)

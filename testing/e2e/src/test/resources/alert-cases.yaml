@@ -167,7 +167,7 @@ tests:
         summary: "shop/rabbit: some data has been unavailable for writes for more than half of the last five minutes."
         runbook: docs/alerts/HoldfastDataUnavailable.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastDataUnavailable
-- name: an unknown database has one alert, also if its policy cannot be read
+- name: an unknown database has one alert, also if its policy cannot be read, and a guess has none
   interval: 1m
   input_series:
   - series: 'holdfast_service_level_seconds_total{policy="shop/pg", role="data", what="goals", result="unknown", instance="a", namespace="holdfast"}'
@@ -178,6 +178,12 @@ tests:
     values: 1x40
   - series: 'holdfast_database_unknown{policy="shop/safe", database_namespace="shop", database="safe", instance="a"}'
     values: 0x40
+  - series: 'holdfast_service_level_seconds_total{policy="shop/rabbit", role="data", what="goals", result="unknown", instance="a", namespace="holdfast"}'
+    values: 0+60x40
+  - series: 'holdfast_database_unknown{policy="shop/rabbit", database_namespace="shop", database="rabbit", instance="a"}'
+    values: 1x40
+  - series: 'holdfast_database_guessed{policy="shop/rabbit", database_namespace="shop", database="rabbit", instance="a"}'
+    values: 1x40
   alert_rule_test:
   - {eval_time: 29m, alertname: HoldfastDataUnknown, exp_alerts: []}
   - eval_time: 36m
@@ -355,6 +361,40 @@ tests:
         summary: "Namespace wiki has pods with locality Required on nodes without a current copy of their volume. Count: 2."
         runbook: docs/alerts/HoldfastRequiredPodRemote.md
         runbook_url: "http://localhost:9445/runbook?alert=HoldfastRequiredPodRemote"
+- name: pods that nothing moves fire after a day
+  interval: 2m
+  input_series:
+  - series: 'holdfast_leader{instance="a"}'
+    values: 1x750
+  - series: 'holdfast_locality_left_remote_pods{instance="a",database_namespace="wiki"}'
+    values: 2x750
+  - series: 'holdfast_locality_left_remote_pods{instance="a",database_namespace="shop"}'
+    values: 1x700 0x50
+  alert_rule_test:
+  - {eval_time: 23h, alertname: HoldfastPodsStayRemote}
+  - eval_time: 1450m
+    alertname: HoldfastPodsStayRemote
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: wiki, database_namespace: wiki}
+      exp_annotations:
+        summary: "For a day, namespace wiki has had remote pods that Holdfast will not move. Count: 2."
+        runbook: docs/alerts/HoldfastPodsStayRemote.md
+        runbook_url: "http://localhost:9445/runbook?alert=HoldfastPodsStayRemote"
+- name: a hint that keeps a drifted node fires after an hour
+  interval: 1m
+  input_series:
+  - series: 'holdfast_autoscaler_kept_nodes{instance="a",marked_pod="shop/db-0",drifted_node="n1"}'
+    values: 1x70
+  alert_rule_test:
+  - {eval_time: 55m, alertname: HoldfastHintKeepsNode}
+  - eval_time: 65m
+    alertname: HoldfastHintKeepsNode
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: shop, marked_pod: shop/db-0, drifted_node: n1}
+      exp_annotations:
+        summary: "Karpenter does not replace the drifted node n1, because shop/db-0 may not be evicted."
+        runbook: docs/alerts/HoldfastHintKeepsNode.md
+        runbook_url: "http://localhost:9445/runbook?alert=HoldfastHintKeepsNode"
 - name: the certificate of kube-scheduler fires a week before its end, until one instance sees a new one
   interval: 1m
   input_series:

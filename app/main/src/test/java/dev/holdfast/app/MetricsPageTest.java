@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.controller.LeaderTask;
 import dev.holdfast.controller.metrics.DatabaseGauges;
+import dev.holdfast.controller.metrics.KeptNodesGauge;
 import dev.holdfast.controller.metrics.LocalityGauge;
 import dev.holdfast.controller.metrics.ServiceLevels;
+import dev.holdfast.controller.status.MoveNotes;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.policy.document.DecodedPolicy;
@@ -112,7 +114,7 @@ final class MetricsPageTest {
                 new LeaderTask.Changed(ClusterView.EMPTY, view, Set.of("db"), Set.of(), Set.of()));
         registry.getPrometheusRegistry().register(gauges);
         registry.getPrometheusRegistry().register(levels);
-        LocalityGauge locality = new LocalityGauge();
+        LocalityGauge locality = new LocalityGauge(new MoveNotes());
         locality.lead(
                 new SmallCluster()
                         .nodes("a1")
@@ -120,6 +122,8 @@ final class MetricsPageTest {
                         .replicated("db-0", Amount.Word.One, "a1")
                         .view());
         registry.getPrometheusRegistry().register(locality);
+        registry.getPrometheusRegistry()
+                .register(new KeptNodesGauge(() -> Map.of("db/db-0", "a1")));
     }
 
     private static void register(String type, String name, PrometheusMeterRegistry registry) {

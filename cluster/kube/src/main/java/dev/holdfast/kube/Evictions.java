@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,6 +22,8 @@ public final class Evictions {
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     private static final int TOO_MANY_REQUESTS = 429;
+    private static final Pattern DENIAL =
+            Pattern.compile("^admission webhook \"[^\"]*(?<!holdfast\\.dev)\" denied the request");
 
     private Evictions() {}
 
@@ -56,6 +59,15 @@ public final class Evictions {
         return send(client, pod, true);
     }
 
+    /**
+     * Whether the API server's message is the denial of another webhook than Holdfast's. Strimzi's
+     * Drain Cleaner denies an eviction, and has its operator restart the pod instead. A webhook
+     * chooses its status code, so only the message's prefix tells.
+     */
+    public static boolean isDenial(String message) {
+        return DENIAL.matcher(message).find();
+    }
+
     private static Outcome send(KubernetesClient client, PodRef pod, boolean dryRun) {
         KubernetesClient once =
                 client.newClient(
@@ -66,8 +78,10 @@ public final class Evictions {
                                         .build())
                         .adapt(KubernetesClient.class);
         try {
+            // Webhooks learn of a dry run only from the query, and not from the body.
+            String path = pod.path() + "/eviction" + (dryRun ? "?dryRun=All" : "");
             // The client's own method drops the reason of a refusal.
-            return once.raw(pod.path() + "/eviction", "POST", eviction(pod, dryRun)) == null
+            return once.raw(path, "POST", eviction(pod, dryRun)) == null
                     ? new Outcome.Gone()
                     : new Outcome.Evicted();
         } catch (KubernetesClientException e) {

@@ -7,8 +7,6 @@ import dev.holdfast.cluster.storage.AffinityCopies;
 import dev.holdfast.cluster.storage.CopyIndex;
 import dev.holdfast.cluster.storage.CopyRules;
 import dev.holdfast.cluster.storage.StorageProfile;
-import dev.holdfast.cluster.vendor.StorageVendor;
-import dev.holdfast.cluster.vendor.all.Vendors;
 import dev.holdfast.kube.ApiResource;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.Copies;
@@ -321,13 +319,8 @@ final class AssembledVolumes {
     }
 
     private static Map<String, String> attributes(PersistentVolume volume, Copies copies) {
-        boolean renamed =
-                !volume.handle().equals(volume.name())
-                        && copies instanceof Copies.Listed listed
-                        && Vendors.named(listed.system())
-                                .flatMap(StorageVendor::commands)
-                                .isPresent();
-        if (!renamed) {
+        // Commands of the storage system name the volume by its handle.
+        if (volume.handle().equals(volume.name()) || !(copies instanceof Copies.Listed)) {
             return volume.attributes();
         }
         Map<String, String> all = new HashMap<>(volume.attributes());

@@ -43,7 +43,8 @@ values:
 joins: (discovery otherwise 'none') is not 'single-node'
 # The master has missing replicas built again (Elasticsearch, docs: Delaying allocation when a node leaves).
 unfilled: 'false'
-writes: {ignoredRoles: [electable]}
+# A primary shard waits for all its replicas that are in sync (Elasticsearch, docs: Reading and writing documents).
+writes: {synchronous: 'true', ignoredRoles: [electable]}
 roles:
 - assumed: All master-eligible nodes vote. A node whose roles are not set is one of them.
   members: roles matches 'master|cluster_manager'

@@ -38,7 +38,8 @@ budgets:
 # The master has missing replicas built again (Elasticsearch, docs: Delaying allocation when a node leaves).
 unfilled: 'false'
 dataDirectories: [/usr/share/elasticsearch/data]
-writes: {ignoredRoles: [electable]}
+# A primary shard waits for all its replicas that are in sync (Elasticsearch, docs: Reading and writing documents).
+writes: {synchronous: 'true', ignoredRoles: [electable]}
 roles:
 - assumed: A majority of the master-eligible nodes elects the master.
   role:

@@ -59,7 +59,7 @@ report:
 # An empty member runs an initial sync (MongoDB manual: Resync a Member of a Self-Managed Replica Set).
 unfilled: 'false'
 dataDirectories: [/data/db]
-writes: {ignoredRoles: [electable]}
+writes: {likelyPrimary: state is 'PRIMARY', ignoredRoles: [electable]}
 roles:
 - assumed: A majority elects the primary.
   members: not pod matches '-cfg-nv-[0-9]+$'

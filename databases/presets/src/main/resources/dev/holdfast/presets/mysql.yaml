@@ -7,7 +7,8 @@ selector:
 # A joining member gets a full copy from a donor (Percona XtraDB Cluster docs: State Snapshot Transfer).
 unfilled: 'false'
 dataDirectories: [/var/lib/mysql]
-writes: {ignoredRoles: [haproxy, proxysql]}
+# HAProxy sends all writes to the first pod while it runs (operator 1.20.0, build/haproxy_add_pxc_nodes.sh).
+writes: {likelyPrimary: pod matches '-pxc-0$', ignoredRoles: [haproxy, proxysql]}
 roles:
 - assumed: All members hold all data, and a majority must be up.
   role:

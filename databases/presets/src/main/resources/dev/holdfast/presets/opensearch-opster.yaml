@@ -11,6 +11,8 @@ doubts:
 - {when: health is 'yellow' and members above 1, because: "its health is yellow, so some shards have no replica now"}
 # A replica is filled from its primary shard by itself (OpenSearch, docs: Recovery API).
 unfilled: 'false'
+# A primary shard waits for all its replicas that are in sync, as in Elasticsearch.
+writes: {synchronous: 'true'}
 roles:
 - assumed: A majority of the cluster managers elects the leader.
   role:

@@ -23,6 +23,7 @@ values:
   from: [{value: (copies - acks + 1) otherwise 1}]
 # An empty bookie cannot start (bookkeeper, LegacyCookieValidation.java), but without claims it is reset (chart, _bookkeeper.tpl).
 unfilled: volumes is 0 and pod matches 'bookie'
+writes: {synchronous: (acks otherwise 2) above 1}
 roles:
 - assumed: All servers vote.
   role:

@@ -40,6 +40,17 @@ record GoalStanding(List<OfGoal> goals) {
                 .allMatch(i -> goals.get(i).margin >= before.goals.get(i).margin);
     }
 
+    /** Whether no goal is worse, not even by the finer measure of a failing one. */
+    boolean isAsNearAs(GoalStanding before) {
+        return IntStream.range(0, goals.size())
+                .allMatch(i -> {
+                    OfGoal is = goals.get(i);
+                    OfGoal was = before.goals.get(i);
+                    return !is.isWorseThan(was)
+                            && !(was.fails() && is.shortfall.compareTo(was.shortfall) > 0);
+                });
+    }
+
     /**
      * Whether no goal is worse, and a failing one lacks fewer units. Where all lack as many, the
      * first whose {@link Shortfall} differs decides.

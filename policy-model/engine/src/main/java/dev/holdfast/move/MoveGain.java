@@ -48,6 +48,10 @@ final class MoveGain {
         return isNeeded() && all.standing(groups, pod.runningOn(node)).isNearerThan(now);
     }
 
+    boolean keepsGoalsOn(String node) {
+        return all.standing(groups, pod.runningOn(node)).isAsNearAs(now);
+    }
+
     boolean keepsMarginsOn(String node) {
         return all.standing(groups, pod.runningOn(node)).keepsMarginsOf(now);
     }

@@ -24,14 +24,15 @@ import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.whatif.NextNodes;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,12 +113,20 @@ public final class Moves {
                 : Optional.of(nearest);
     }
 
-    /** The members of all roles in the order in which they are tried: by name, leaders last. */
+    /**
+     * The members of all roles, in the {@linkplain Primaries#restartOrder order} in which they are
+     * tried.
+     */
     public List<PodState> members() {
-        TreeMap<String, PodState> byName = new TreeMap<>();
+        Map<String, PodState> byName = new HashMap<>();
         policy.roles().forEach(role -> role.all().forEach(byName::put));
+        Set<String> primaries =
+                byName.values().stream()
+                        .filter(pod -> Primaries.isNamed(view, pod) || Primaries.isLabelled(pod))
+                        .map(PodState::name)
+                        .collect(Collectors.toSet());
         return byName.values().stream()
-                .sorted(Comparator.comparing(pod -> Primaries.isReportedLeader(view, pod)))
+                .sorted(Primaries.restartOrder(pod -> primaries.contains(pod.name())))
                 .toList();
     }
 
@@ -147,10 +156,15 @@ public final class Moves {
         if (recreation != Recreation.AT_ONCE) {
             return stay(pod, causeOf(recreation), inRack);
         }
-        if (!policy.enforces(pod) || !schedulers.wouldAskNowAbout(pod)) {
+        if (!isSteered(pod)) {
             return stay(pod, Cause.NOT_ENFORCED, inRack);
         }
         return isModelled(pod) ? placed(pod, from, inRack) : stay(pod, Cause.NOT_MODELLED, inRack);
+    }
+
+    /** Whether kube-scheduler will give a member's next pod only a node that its policy allows. */
+    boolean isSteered(PodState pod) {
+        return policy.enforces(pod) && schedulers.wouldAskNowAbout(pod);
     }
 
     private StayReason withoutGain(PodState pod, MoveGain gain) {
@@ -286,6 +300,11 @@ public final class Moves {
     /** Whether the member on this node lowers no margin of any goal. */
     public boolean keepsMargins(PodState pod, String node) {
         return new MoveGain(view, groups, pod).keepsMarginsOn(node);
+    }
+
+    /** Whether the member on this node makes no goal worse, and so undoes no move for a goal. */
+    boolean keepsGoals(PodState pod, String node) {
+        return new MoveGain(view, groups, pod).keepsGoalsOn(node);
     }
 
     /** The nodes where it {@link #gains} that it and its volumes can use, by name. */

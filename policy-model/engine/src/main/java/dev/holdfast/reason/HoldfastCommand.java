@@ -18,4 +18,19 @@ public final class HoldfastCommand {
     public static String unpark(String namespace, String pod) {
         return ShellCommand.of("holdfast", "unpark", namespace + "/" + pod);
     }
+
+    /** Returns the command that restarts one pod beside its copies. */
+    public static String moveToCopies(String namespace, String pod) {
+        return ShellCommand.of("holdfast", "move", "--to-copies", namespace + "/" + pod);
+    }
+
+    /** Returns the command that says what would make the databases of a namespace safer. */
+    public static String advise(String namespace) {
+        return ShellCommand.of("holdfast", "advise", "-n", namespace);
+    }
+
+    /** Returns the command that says what would make the pods of a namespace local. */
+    public static String locality(String namespace) {
+        return ShellCommand.of("holdfast", "locality", "-n", namespace);
+    }
 }

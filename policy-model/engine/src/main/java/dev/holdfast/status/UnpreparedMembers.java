@@ -49,7 +49,7 @@ public record UnpreparedMembers(Schedulers schedulers, String scheduler, Set<Str
         String again =
                 pods.size() == 1
                         ? "Delete it, so that its controller recreates it"
-                        : "Delete them one by one, so that their controller recreates them";
+                        : "Delete them one by one and a primary last, each when holdfast drain-check allows it, so that their controller recreates them";
         if (schedulers.replaces(scheduler)) {
             return problem + again + " for " + schedulers.own();
         }

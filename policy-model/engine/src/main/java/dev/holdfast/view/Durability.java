@@ -13,6 +13,8 @@ import java.util.Set;
  * @param fixedCopies whether all data has as many copies as the preset's roles say; absent if the
  *     preset does not tell
  * @param primary whether this member takes the writes
+ * @param likelyPrimary whether clients probably write to this member. That keeps it from an
+ *     unattended restart, and proves nothing about data
  * @param rolesWithoutWrites the roles whose quorums say nothing about writes, such as the role of
  *     the members that can be elected
  * @param hasLeader whether one member of each replica group takes the writes, whoever that is now
@@ -26,6 +28,7 @@ public record Durability(
         Optional<Boolean> fixedCopies,
         Writes writes,
         boolean primary,
+        boolean likelyPrimary,
         Set<String> rolesWithoutWrites,
         Query query,
         boolean hasLeader,
@@ -40,6 +43,7 @@ public record Durability(
                     Optional.empty(),
                     Writes.BY_QUORUM,
                     false,
+                    false,
                     Set.of(),
                     Query.UNSUPPORTED,
                     false,
@@ -51,6 +55,11 @@ public record Durability(
     public enum Writes {
         /** As many as the role's quorum says. */
         BY_QUORUM,
+        /**
+         * Each copy that runs, as with Elasticsearch. That may be fewer than the quorum of a
+         * majority, so only restarts rely on it.
+         */
+        BY_RUNNING_COPIES,
         /** Only the primary. The quorum is for elections, as with Redis Sentinel. */
         ASYNCHRONOUS,
         /** Each member collects its own data, as a replica of Prometheus does. */

@@ -23,11 +23,7 @@ public record RemotePods(int all, int required) {
     public static SortedMap<String, RemotePods> byNamespace(ClusterView view) {
         SortedMap<String, RemotePods> counts = new TreeMap<>();
         view.forEachPod(pod -> {
-            if (DataDistance.of(view, pod)
-                            .filter(distance -> distance != DataDistance.BESIDE)
-                            .isPresent()
-                    && !DataDistance.isUnknown(view, pod)
-                    && WayHome.isPlaced(view, pod)) {
+            if (isRemote(view, pod)) {
                 counts.merge(
                         pod.namespace(),
                         new RemotePods(1, isRequired(view, pod) ? 1 : 0),
@@ -35,6 +31,15 @@ public record RemotePods(int all, int required) {
             }
         });
         return counts;
+    }
+
+    /** Whether a pod is one of those that are counted. */
+    public static boolean isRemote(ClusterView view, PodState pod) {
+        return DataDistance.of(view, pod)
+                        .filter(distance -> distance != DataDistance.BESIDE)
+                        .isPresent()
+                && !DataDistance.isUnknown(view, pod)
+                && WayHome.isPlaced(view, pod);
     }
 
     private static boolean isRequired(ClusterView view, PodState pod) {

@@ -25,6 +25,7 @@ import dev.holdfast.view.pod.PodTrait;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** What brings a bound pod and its copies together. */
@@ -181,6 +182,26 @@ public sealed interface WayHome {
             return Optional.of(Stays.OFF);
         }
         return view.schedulerState().isBroken() ? Optional.of(Stays.NOT_ASKED) : Optional.empty();
+    }
+
+    /**
+     * Returns the nodes with a pod's copies that are open to its successor, and that its policies
+     * allow. Without one, no restart helps. Unlike {@link #of}, this looks at no other node, and
+     * not at the room.
+     */
+    static List<NodeState> nodesWithCopies(ClusterView view, PodState pod, Instant now) {
+        NextNodes next = NextNodes.after(view, pod, now);
+        return DataVolume.allOf(view, pod).stream()
+                .flatMapToInt(data -> data.listedOn(view))
+                .distinct()
+                .mapToObj(view::node)
+                .filter(Objects::nonNull)
+                .filter(node ->
+                        DataDistance.isBeside(view, pod, node)
+                                && NodeFit.admits(view, next.pod(), node)
+                                && next.refusal(node).isEmpty())
+                .sorted(Comparator.comparing(NodeState::name))
+                .toList();
     }
 
     /**

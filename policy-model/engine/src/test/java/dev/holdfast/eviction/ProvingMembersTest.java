@@ -107,6 +107,7 @@ final class ProvingMembersTest extends SixNodes {
                 Optional.empty(),
                 writes,
                 primary,
+                /* likelyPrimary= */ false,
                 Set.of(),
                 query,
                 false,

@@ -95,7 +95,7 @@ class MovesTest {
         members("c1", "b1", "b2");
         policy(THREE);
 
-        assertThat(move().pod().name()).isEqualTo("db-1");
+        assertThat(move().pod().name()).isEqualTo("db-2");
         assertThat(move().to()).containsExactly("a1", "a2", "a3");
         assertThat(((StayReason) moves().of(cluster.pod("db-0"))).cause()).isEqualTo(Cause.NO_GAIN);
     }
@@ -121,7 +121,7 @@ class MovesTest {
         members("b1", "b2", "b3", "c1", "c2", "c3");
         policy("replication: {factor: 6}, " + ZONE);
 
-        assertThat(moveAll()).containsExactly("db-0", "db-3");
+        assertThat(moveAll()).containsExactly("db-5", "db-2");
         assertThat(holds()).isTrue();
     }
 
@@ -141,7 +141,7 @@ class MovesTest {
         }
         policy("replication: {by: Labels, labels: [shard], factor: 3}, " + ZONE);
 
-        assertThat(moveAll()).containsExactly("db-0", "db-4");
+        assertThat(moveAll()).containsExactly("db-5", "db-1");
         assertThat(holds()).isTrue();
     }
 
@@ -161,7 +161,7 @@ class MovesTest {
         policy(THREE);
 
         assertThat(((StayReason) moves().next().orElseThrow()).text())
-                .isEqualTo("db-0 has a volume that cannot follow it to a1, a2, a3");
+                .isEqualTo("db-1 has a volume that cannot follow it to a1, a2, a3");
     }
 
     @Test
@@ -217,7 +217,7 @@ class MovesTest {
     void aMemberWithoutAnyVolumeMovesOnlyIfTheOthersHaveEveryWrite() {
         bare("b1", "b2", "b3");
         policy(THREE);
-        assertThat(move().pod().name()).isEqualTo("db-0");
+        assertThat(move().pod().name()).isEqualTo("db-2");
 
         policy(THREE + ", quorum: {read: One, write: One}");
         assertThat(cause()).isEqualTo(Cause.DELETES_DATA);
@@ -278,7 +278,7 @@ class MovesTest {
         }
         policy("replication: {factor: 3, rack: {label: rack}}, " + ZONE);
 
-        assertThat(moveAll()).containsExactly("db-0", "db-1");
+        assertThat(moveAll()).containsExactly("db-3", "db-2");
         assertThat(holds()).isTrue();
     }
 
@@ -387,7 +387,7 @@ class MovesTest {
                                 new PodMounts(
                                         Set.of("work"),
                                         List.of(new PodMounts.Mount("work", "/tmp", "")))));
-        assertThat(move().pod().name()).isEqualTo("db-0");
+        assertThat(move().pod().name()).isEqualTo("db-1");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.holdfast.app.config;
 
+import dev.holdfast.controller.move.MoveWindow;
 import dev.holdfast.controller.placeholder.PlaceholderSettings;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.Schema;
@@ -22,6 +23,7 @@ import java.util.Optional;
  * @param keepApart whether the leader evicts its pods to keep them apart and off dead nodes
  * @param markForAutoscalers whether it annotates the members that may not go now, so that node
  *     autoscalers choose other nodes
+ * @param moveWindow when default moves may start; empty for any time
  * @param zones the zones that there should be. The policies that it generates list them
  */
 public record LeaderConfig(
@@ -34,6 +36,7 @@ public record LeaderConfig(
         Optional<String> deployment,
         @Schema.Default("true") boolean keepApart,
         @Schema.Default("true") boolean markForAutoscalers,
+        Optional<MoveWindow> moveWindow,
         @Schema.Size(max = 16) @Schema.Distinct List<String> zones) {
     public LeaderConfig {
         zones = List.copyOf(zones);

@@ -15,6 +15,7 @@ import dev.holdfast.controller.member.StrandedPods;
 import dev.holdfast.controller.metrics.ControllerMetrics;
 import dev.holdfast.controller.probe.ApiServerProbePods;
 import dev.holdfast.controller.probe.SchedulerProbe;
+import dev.holdfast.controller.status.PolicyStatuses;
 import dev.holdfast.controller.webhook.WebhookConfigurations;
 import dev.holdfast.controller.webhook.WebhookProbe;
 import dev.holdfast.kube.ClusterClient;
@@ -103,11 +104,13 @@ record InstallationChecks(
      * Without webhooks there is no installation.
      */
     List<LeaderTask> tasks(
-            Optional<WebhookConfigurations> configurations, BooleanSupplier mayWrite) {
+            Optional<WebhookConfigurations> configurations,
+            PolicyStatuses statuses,
+            BooleanSupplier mayWrite) {
         List<LeaderTask> tasks = new ArrayList<>(scheduler.stream().toList());
         configurations.ifPresent(written -> {
             StrandedPods stranded = StrandedPods.of(store.client(), watched, mayWrite);
-            RemoteCount remote = new RemoteCount();
+            RemoteCount remote = new RemoteCount(statuses);
             tasks.addAll(
                     List.of(
                             stranded,
@@ -137,6 +140,7 @@ record InstallationChecks(
                 ViewFacts.storage(view, cluster.options(), cluster.sources()),
                 ViewFacts.namespaces(view, cluster.options()),
                 remote.last(),
-                ViewFacts.stranded(stranded.left()));
+                ViewFacts.stranded(stranded.left()),
+                remote.moves());
     }
 }

@@ -65,7 +65,7 @@ final class LeaderService implements AutoCloseable {
                         LeaderWork.start(
                                 "holdfast-checks",
                                 leads,
-                                checks.tasks(hooks.configurations(), leads)),
+                                checks.tasks(hooks.configurations(), statuses, leads)),
                         LeaderWork.start("holdfast-installation", leads, tasks.installation()),
                         LeaderWork.start("holdfast-leader", leads, tasks.pendingPods()),
                         LeaderWork.start("holdfast-upkeep", leads, tasks.upkeep(leadership)),

@@ -11,6 +11,7 @@ import dev.holdfast.controller.autoscaler.AutoscalerHints;
 import dev.holdfast.controller.event.GenerationEvents;
 import dev.holdfast.controller.event.LabelEvents;
 import dev.holdfast.controller.event.LocalityEvents;
+import dev.holdfast.controller.event.MoveEventWriter;
 import dev.holdfast.controller.event.PodEvents;
 import dev.holdfast.controller.event.PolicyEvents;
 import dev.holdfast.controller.event.SchedulerEvents;
@@ -23,9 +24,11 @@ import dev.holdfast.controller.member.MemberReconciler;
 import dev.holdfast.controller.member.MissingMembers;
 import dev.holdfast.controller.metrics.ControllerMetrics;
 import dev.holdfast.controller.metrics.DatabaseGauges;
+import dev.holdfast.controller.metrics.KeptNodesGauge;
 import dev.holdfast.controller.metrics.LocalityGauge;
 import dev.holdfast.controller.metrics.ReportGauges;
 import dev.holdfast.controller.metrics.ServiceLevels;
+import dev.holdfast.controller.move.MoveTimes;
 import dev.holdfast.controller.move.MovesBack;
 import dev.holdfast.controller.nominate.Nominations;
 import dev.holdfast.controller.placeholder.Placeholders;
@@ -139,7 +142,7 @@ record LeaderTasks(
         ServiceLevels levels =
                 new ServiceLevels(statuses::judged, statuses::takeNewlyJudged, System::nanoTime);
         DatabaseGauges databases = new DatabaseGauges(statuses.judged());
-        LocalityGauge locality = new LocalityGauge();
+        LocalityGauge locality = new LocalityGauge(statuses.moves());
         List.of(levels, databases, locality).forEach(registry.getPrometheusRegistry()::register);
         return List.of(
                 statuses,
@@ -156,7 +159,10 @@ record LeaderTasks(
                         client,
                         watchedResources(),
                         statuses.moves(),
-                        policyEvents(),
+                        // Only tests and benchmarks set this property.
+                        new MoveTimes(
+                                wanted.moveWindow(), Integer.getInteger("holdfast.test.haste", 1)),
+                        new MoveEventWriter(client, InstanceName.NAME, Clock.systemUTC()),
                         checks.watched(),
                         mayWrite,
                         registry));
@@ -249,6 +255,7 @@ record LeaderTasks(
     List<LeaderTask> autoscalerHints() {
         AutoscalerHints hints = AutoscalerHints.of(client, wanted.markForAutoscalers(), mayWrite);
         ControllerMetrics.register(hints, registry);
+        registry.getPrometheusRegistry().register(new KeptNodesGauge(hints::keptNodes));
         return List.of(hints);
     }
 

@@ -309,7 +309,8 @@ public final class InstallationStatus {
             List<CheckJson> checks,
             Optional<List<InstallationFacts.Namespaces>> namespaces,
             Optional<InstallationFacts.Remote> remotePods,
-            Optional<DatabaseCounts> databases) {}
+            Optional<DatabaseCounts> databases,
+            Optional<InstallationFacts.Moves> moves) {}
 
     record CheckJson(
             String name,
@@ -339,6 +340,7 @@ public final class InstallationStatus {
                         .toList(),
                 facts.map(InstallationFacts::namespaces),
                 facts.flatMap(InstallationFacts::remote),
-                databases);
+                databases,
+                facts.flatMap(InstallationFacts::moves));
     }
 }

@@ -10,6 +10,7 @@ import dev.holdfast.reason.ToDo;
 import dev.holdfast.status.Wording;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Words an {@link InstallationStatus} for the terminal. */
 record InstallationText(
@@ -20,6 +21,8 @@ record InstallationText(
         Optional<InstallationFacts> facts,
         Optional<MoveRuns> moves,
         Optional<DatabaseCounts> databases) {
+    private static final int SHOWN = 5;
+
     Lines lines() {
         String subject =
                 "Holdfast%s in the namespace %s"
@@ -48,6 +51,7 @@ record InstallationText(
         facts.ifPresent(known -> addNamespaces(lines.gap(), known.namespaces()));
         facts.flatMap(InstallationFacts::remote)
                 .ifPresent(remote -> addRemote(lines.gap(), remote));
+        facts.flatMap(InstallationFacts::moves).ifPresent(lists -> addMoves(lines, lists));
         for (Check check : checks) {
             check.toDo()
                     .ifPresent(toDo ->
@@ -113,9 +117,39 @@ record InstallationText(
 
     /** The first few of {@code count} names. */
     static String some(List<String> names, int count) {
-        List<String> shown = names.stream().limit(5).toList();
+        List<String> shown = names.stream().limit(SHOWN).toList();
         return String.join(", ", shown)
                 + (count > shown.size() ? " and %d more".formatted(count - shown.size()) : "");
+    }
+
+    private void addMoves(Lines lines, InstallationFacts.Moves lists) {
+        // The leader does not know of the CronJob. The sentence about remote pods tells of that.
+        boolean scheduled = moves.filter(runs -> !runs.suspended()).isPresent();
+        addList(lines, "Holdfast will move:", lists.planned(), _ -> false);
+        addList(lines, "Needs you:", lists.manual(), entry -> scheduled && entry.byRestart());
+    }
+
+    private static void addList(
+            Lines lines,
+            String heading,
+            InstallationFacts.MoveList list,
+            Predicate<InstallationFacts.MoveEntry> ofCronJob) {
+        if (list.count() == 0) {
+            return;
+        }
+        lines.gap().add("", heading);
+        List<InstallationFacts.MoveEntry> shown = list.first().stream().limit(SHOWN).toList();
+        for (InstallationFacts.MoveEntry entry : shown) {
+            String unless =
+                    ofCronJob.test(entry) ? " The CronJob's next run may do without you." : "";
+            lines.add("  ", "%s: %s.%s".formatted(entry.name(), entry.text(), unless));
+            entry.commands().forEach(command -> lines.command("    ", command));
+        }
+        if (list.count() > shown.size()) {
+            lines.add(
+                    "  ",
+                    "And %d more; -o json lists up to 20.".formatted(list.count() - shown.size()));
+        }
     }
 
     private void addRemote(Lines lines, InstallationFacts.Remote remote) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.cluster.rest.RestEndpoint.Timing;
 import dev.holdfast.cluster.rest.RestEndpoint.TlsFiles;
+import dev.holdfast.controller.move.MoveWindow;
 import dev.holdfast.controller.placeholder.PlaceholderSettings;
 import dev.holdfast.extender.FailurePolicy;
 import dev.holdfast.serving.ListenAt;
@@ -124,6 +125,30 @@ final class ConfigurationFileTest {
         assertThatThrownBy(() -> read("leader: {zones: [a, eu west]}"))
                 .isInstanceOf(InvalidConfiguration.class)
                 .hasMessageContaining("leader.zones: \"eu west\" cannot be a value of the label");
+    }
+
+    @Test
+    void theWindowForMovesHasDefaults() throws InvalidConfiguration {
+        assertThat(Configuration.defaults().leader().moveWindow()).isEmpty();
+        assertThat(read("leader: {moveWindow: {days: [sat], start: 22:00}}").leader().moveWindow())
+                .contains(new MoveWindow(List.of("sat"), "22:00", "23:59:59", "UTC"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "days: [s] | days",
+                "days: ['sa,su'] | days",
+                "start: '25:00' | start",
+                "end: '' | end",
+                "end: 12am | end",
+                "timeZone: Berlin | timeZone"
+            })
+    void aWindowForMovesWithAWrongValueIsRefused(String field, String key) {
+        assertThatThrownBy(() -> read("leader: {moveWindow: {" + field + "}}"))
+                .isInstanceOf(InvalidConfiguration.class)
+                .hasMessageContaining("leader.moveWindow." + key + " is ");
     }
 
     @Test

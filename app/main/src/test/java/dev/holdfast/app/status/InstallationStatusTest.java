@@ -38,6 +38,8 @@ final class InstallationStatusTest {
     private Optional<InstallationFacts.Remote> remote = Optional.empty();
     private Optional<InstallationFacts.Stranded> stranded = Optional.empty();
 
+    private Optional<InstallationFacts.Moves> lists = Optional.empty();
+
     private static SchedulerFacts probed(State state, int secondsAgo, String doubt) {
         return new SchedulerFacts(
                 "default-scheduler",
@@ -61,7 +63,8 @@ final class InstallationStatusTest {
                         new InstallationFacts.Namespaces(
                                 "locality", "Preferred", false, 5000, names)),
                 remote,
-                stranded);
+                stranded,
+                lists);
     }
 
     private InstallationStatus status() {
@@ -172,6 +175,32 @@ final class InstallationStatusTest {
         assertThat(status().lines().text())
                 .contains("3 pods, 1 with Required", "holdfast move --to-copies --dry-run -n wiki");
         assertThat(status().json().remotePods()).isEqualTo(remote);
+    }
+
+    @Test
+    void movesAreListedWithWhatNeedsAPersonAndAreNoFault() {
+        var planned =
+                new InstallationFacts.MoveEntry(
+                        "shop/etcd", "the move of kv-2 is announced", List.of(), false);
+        var manual =
+                new InstallationFacts.MoveEntry(
+                        "wiki/app", "it is remote", List.of("holdfast locality -n wiki"), false);
+        lists =
+                Optional.of(
+                        new InstallationFacts.Moves(
+                                new InstallationFacts.MoveList(1, List.of(planned)),
+                                new InstallationFacts.MoveList(3, List.of(manual))));
+
+        assertThat(status().result()).isEqualTo(Result.HOLD);
+        assertThat(status().lines().text())
+                .containsSubsequence(
+                        "Holdfast will move:",
+                        "shop/etcd: the move of kv-2 is announced.",
+                        "Needs you:",
+                        "wiki/app: it is remote.",
+                        "holdfast locality -n wiki",
+                        "And 2 more");
+        assertThat(status().json().moves()).isEqualTo(lists);
     }
 
     /** A Job of the CronJob. Times are minutes ago, and {@code condition} may be empty. */

@@ -9,7 +9,9 @@ import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.guard.Verdict;
+import dev.holdfast.move.Moves;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.replica.DataVolume;
 import dev.holdfast.status.Survival;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
@@ -29,11 +31,11 @@ import java.util.stream.IntStream;
  * Leaves a whole cluster to the leader's moves, with default settings, and checks where they end.
  */
 final class ReturnToSafety {
-    /** Longer than the pause between two moves of a database without a report. */
-    private static final int PAUSE = 31 * 60;
-
-    /** Enough to plan a move, to store it, to evict the pod, and to see the next one. */
-    private static final int ROUNDS = 4;
+    /**
+     * The seconds after each round. Members must have been Ready for half an hour. Then a move is
+     * announced, and five minutes later it is planned, stored and made.
+     */
+    private static final int[] ROUNDS = {31 * 60, 20, 20, 20, 5 * 60, 20, 20, 20};
 
     private final World world;
     private final List<String> log;
@@ -53,13 +55,17 @@ final class ReturnToSafety {
             return;
         }
         log.add("the cluster stays whole");
+        // No member moves beside a disk that is younger.
+        world.pass((int) DataVolume.TIME_TO_FILL.toSeconds());
         for (int quiet = 0; quiet < 2; quiet++) {
             int before = moves;
-            for (int round = 0; round < ROUNDS; round++) {
+            for (int seconds : ROUNDS) {
                 leader.round(world.view(), NAMESPACE);
-                world.settle();
-                world.findFacts();
-                world.pass(round == 0 ? PAUSE : 20);
+                if (moves > before || seconds > 20) {
+                    world.settle();
+                    world.findFacts();
+                }
+                world.pass(seconds);
             }
             quiet = moves > before ? -1 : quiet;
             world.check(moves <= 2 * world.pods().size(), Promise.MOVES_END, "%d moves", moves);
@@ -120,7 +126,7 @@ final class ReturnToSafety {
 
     /**
      * Tries each member on each node. Only a caution about a primary excuses a move that is left,
-     * and a plain quorum has none.
+     * and a plain quorum has none. No member takes its data to another rack.
      */
     private void checkNoMoveIsLeft(PolicyMembers policy) {
         String key = policy.policy().key();
@@ -129,20 +135,17 @@ final class ReturnToSafety {
                 !habits.isPlainQuorum()
                         && note.filter(said ->
                                         said.reason().equals("NeedsPerson")
-                                                && said.message().contains("holdfast move db/"))
+                                                && said.message().contains("the primary"))
                                 .isPresent();
-        boolean hasRacks =
-                policy.policy().spec().roles().stream()
-                        .anyMatch(role -> role.replication().rack().isPresent());
-        for (PodState pod :
-                excused || hasRacks || world.storage.isPresent()
-                        ? List.<PodState>of()
-                        : policy.members()) {
+        Moves rules = new Moves(world.view(), policy, (_, _) -> true, world.now());
+        for (PodState pod : excused ? List.<PodState>of() : policy.members()) {
+            NodeState from = pod.node().map(world.view()::node).orElseThrow();
             EvictionAnswer eviction = Eviction.of(world.view(), pod, PodAction.MOVE, world.now());
             for (NodeState node : world.scheduler.usable(pod)) {
                 world.check(
                         !eviction.allowed()
                                 || !eviction.outages().isEmpty()
+                                || rules.changesRack(pod, from, node)
                                 || !results(
                                                 world.view()
                                                         .apply(

@@ -13,7 +13,7 @@ public final class Statuses {
 
     /** The status of the policy with a key. */
     public static PolicyStatus of(ClusterView view, String policy, Instant now) {
-        return new StatusAssessment(view, now)
+        return new StatusAssessment(view, new MoveNotes(), now)
                 .of(
                         view.policy(policy).orElseThrow(),
                         List.of(),

@@ -95,15 +95,18 @@ public record RestartPlan(
     }
 
     /** Returns the {@link RestartCautions} about a pod that is to go to its copies. */
-    static List<String> cautions(Situation cluster, PodState pod, MissedRestarts missed) {
-        ClusterView view = cluster.view();
+    static List<String> cautions(Questions cluster, PodState pod, MissedRestarts missed) {
+        Situation stored = cluster.situation();
         return new RestartCautions(
-                        view, cluster.resources(), missed.unready(view), /* namesOthers= */ true)
-                .of(pod, node -> WayHome.mayGoTo(view, pod, node, cluster.now()));
+                        cluster.databases().view().at(stored.now()),
+                        stored.resources(),
+                        missed.unready(stored.view()),
+                        /* namesOthers= */ true)
+                .of(pod, node -> WayHome.mayGoTo(stored.view(), pod, node, stored.now()));
     }
 
     private static Optional<String> leftAlone(
-            Situation cluster, PodState pod, MissedRestarts missed) {
+            Questions cluster, PodState pod, MissedRestarts missed) {
         return cautions(cluster, pod, missed).stream()
                 .findFirst()
                 .or(() ->
@@ -130,9 +133,7 @@ public record RestartPlan(
                 pod -> checks.computeIfAbsent(pod.key(), _ -> check(cluster, pod));
         Function<PodState, Optional<String>> hold =
                 pod ->
-                        (unattended
-                                        ? leftAlone(cluster.situation(), pod, missed)
-                                        : Optional.<String>empty())
+                        (unattended ? leftAlone(cluster, pod, missed) : Optional.<String>empty())
                                 .or(() -> absence)
                                 .or(() -> hold(cluster, pod, check.apply(pod), choice, unattended));
         List<Step> steps = new ArrayList<>();
@@ -163,7 +164,7 @@ public record RestartPlan(
                                                 to,
                                                 answer(cluster, one.pod(), check.apply(one.pod()))
                                                         .warnings(),
-                                                cautions(cluster.situation(), one.pod(), missed))));
+                                                cautions(cluster, one.pod(), missed))));
             }
         }
         return new RestartPlan(steps, skipped, held && !unattended, unlisted);

@@ -7,6 +7,7 @@ import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.MemberLag;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
+import dev.holdfast.move.NextPod;
 import dev.holdfast.operations.drain.AffectedData;
 import dev.holdfast.operations.drain.DrainCluster;
 import dev.holdfast.operations.drain.DrainProgress;
@@ -176,9 +177,7 @@ public final class RestartsInTurn {
             // A run takes long, and its first restarts may be what makes somebody opt out.
             return evict(
                     step,
-                    () ->
-                            RestartPlan.cautions(seen.situation(), step.pod(), missed).stream()
-                                    .findFirst());
+                    () -> RestartPlan.cautions(seen, step.pod(), missed).stream().findFirst());
         } catch (CommandFailed e) {
             missed.remove(step.pod());
             throw e;
@@ -320,7 +319,7 @@ public final class RestartsInTurn {
         while (true) {
             seen = cluster.look(other -> other.key().equals(next.key()));
             ClusterView view = seen.databases().view();
-            if (DataDistance.of(view, next).filter(DataDistance.BESIDE::equals).isEmpty()) {
+            if (!NextPod.of(view, next).local()) {
                 throw stopped(
                         "%s has come back on %s, which is not known to have a current copy; kubectl describe pod shows the cause"
                                 .formatted(next.key(), next.node().orElseThrow()));
@@ -382,21 +381,16 @@ public final class RestartsInTurn {
         }
     }
 
-    /**
-     * Finds the pod that replaces an evicted one. That of a Deployment has another name, but the
-     * same claims.
-     */
+    /** Finds the pod that replaces an evicted one, among those with the same claims. */
     private Optional<PodState> successor(PodState pod) {
         ClusterView view = cluster.view();
-        return view.podsOf(pod.namespace(), pod.claims().getFirst().claim()).stream()
-                .flatMap(name -> Stream.ofNullable(view.pod(pod.namespace(), name)))
-                .filter(other ->
-                        !other.uid().equals(pod.uid())
-                                && !other.terminating()
-                                && !other.finished()
-                                && other.isOwnedBy(pod.owner().orElseThrow().kind())
-                                && other.claims().containsAll(pod.claims()))
-                .findFirst();
+        Stream<PodState> candidates =
+                view.podsOf(pod.namespace(), pod.claims().getFirst().claim()).stream()
+                        .flatMap(name -> Stream.ofNullable(view.pod(pod.namespace(), name)))
+                        .filter(other ->
+                                other.isOwnedBy(pod.owner().orElseThrow().kind())
+                                        && other.claims().containsAll(pod.claims()));
+        return NextPod.of(view, pod.name(), pod.uid(), candidates).map(NextPod::pod);
     }
 
     /** Says what is awaited, or fails when its time is over. */

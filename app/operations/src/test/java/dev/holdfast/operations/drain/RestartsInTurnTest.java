@@ -39,12 +39,12 @@ final class RestartsInTurnTest {
     private final SmallCluster state =
             new SmallCluster()
                     .nodes("a1", "a2", "a3", "b1", "b2", "b3", "c1", "c2", "c3")
-                    .db("db-0@a3", "db-1@b3", "db-2@c1")
+                    .db("db-1@a3", "db-0@b3", "db-2@c1")
                     .policy(
                             "p",
                             "{selector: {}, roles: [{replication: {factor: 3}, survive: [{lose: {zone: 1}}]}]}")
-                    .replicated("db-0", Amount.Word.One, "a1", "a2")
-                    .replicated("db-1", Amount.Word.One, "b1", "b2")
+                    .replicated("db-1", Amount.Word.One, "a1", "a2")
+                    .replicated("db-0", Amount.Word.One, "b1", "b2")
                     .replicated("db-2", Amount.Word.One, "c1", "c2");
     private final FakeCluster cluster = new FakeCluster(state);
     private final RestartPlan plan;
@@ -139,15 +139,15 @@ final class RestartsInTurnTest {
     @Test
     void itStopsAtAPodThatComesBackRemote() {
         cluster.stubborn = true;
-        assertStops("ns/db-0 has come back on c3", "db-0");
+        assertStops("ns/db-1 has come back on c3", "db-1");
     }
 
     @Test
     void itStopsAtAPodThatDoesNotComeBack() {
-        cluster.tolerant.add("db-0");
+        cluster.tolerant.add("db-1");
         assertStops(
-                "after 5m, ns/db-0 is not Ready: container app waits with ErrImageNeverPull",
-                "db-0");
+                "after 5m, ns/db-1 is not Ready: container app waits with ErrImageNeverPull",
+                "db-1");
     }
 
     @Test
@@ -168,23 +168,23 @@ final class RestartsInTurnTest {
         List.of("a1", "a2").forEach(cluster::cordon);
 
         assertThat(run()).isOne();
-        assertThat(cluster.evictions).containsExactly("db-1");
+        assertThat(cluster.evictions).containsExactly("db-0");
     }
 
     @Test
     void unattendedAPodThatCameBackRemoteIsLeftAloneUntilItsCopiesChange()
             throws CommandFailed, Unanswerable {
         cluster.stubborn = true;
-        assertThatThrownBy(this::runUnattended).hasMessageContaining("ns/db-0 has come back on c3");
-        assertThat(cluster.evictions).containsExactly("db-0");
+        assertThatThrownBy(this::runUnattended).hasMessageContaining("ns/db-1 has come back on c3");
+        assertThat(cluster.evictions).containsExactly("db-1");
 
         cluster.stubborn = false;
         assertThat(runUnattended()).isZero();
-        assertThat(cluster.evictions).containsExactly("db-0", "db-1");
+        assertThat(cluster.evictions).containsExactly("db-1", "db-0");
 
-        state.copy("db-0", "a3", Copy.State.Current);
+        state.copy("db-1", "a3", Copy.State.Current);
         assertThat(runUnattended()).isZero();
-        assertThat(cluster.evictions).containsExactly("db-0", "db-1", "db-0");
+        assertThat(cluster.evictions).containsExactly("db-1", "db-0", "db-1");
         assertThat(store.stored).isEmpty();
     }
 
@@ -196,28 +196,28 @@ final class RestartsInTurnTest {
                 };
 
         assertThatThrownBy(this::runUnattended).isInstanceOf(FakeCluster.Crash.class);
-        assertThat(store.stored).containsOnlyKeys("ns/data-db-0");
+        assertThat(store.stored).containsOnlyKeys("ns/data-db-1");
     }
 
     @Test
     void unattendedARefusedPodFailsNothingAndGoesInTheNextRun() throws CommandFailed, Unanswerable {
-        cluster.guard = pod -> Optional.of("no").filter(_ -> pod.name().equals("db-0"));
+        cluster.guard = pod -> Optional.of("no").filter(_ -> pod.name().equals("db-1"));
         assertThat(runUnattended()).isZero();
-        assertThat(cluster.evictions).containsExactly("db-1");
+        assertThat(cluster.evictions).containsExactly("db-0");
 
         cluster.guard = _ -> Optional.empty();
         assertThat(runUnattended()).isZero();
-        assertThat(cluster.evictions).containsExactly("db-1", "db-0");
+        assertThat(cluster.evictions).containsExactly("db-0", "db-1");
     }
 
     @Test
     void anEvictionThatAPolicyDeniesStopsAPersonAndNotTheCronJob()
             throws CommandFailed, Unanswerable {
-        cluster.forbidden.add("db-0");
+        cluster.forbidden.add("db-1");
         assertStops("cannot be evicted");
 
         assertThat(runUnattended()).isZero();
-        assertThat(cluster.evictions).containsExactly("db-1");
+        assertThat(cluster.evictions).containsExactly("db-0");
         assertThat(store.stored).isEmpty();
     }
 
@@ -227,13 +227,13 @@ final class RestartsInTurnTest {
                 1,
                 () ->
                         state.change(
-                                "db-1",
+                                "db-0",
                                 pod ->
                                         pod.annotations =
                                                 Map.of(WellKnown.MOVE_TO_COPIES, "false")));
 
         assertThat(runUnattended()).isZero();
-        assertThat(cluster.evictions).containsExactly("db-0");
+        assertThat(cluster.evictions).containsExactly("db-1");
     }
 
     @Test
@@ -241,16 +241,16 @@ final class RestartsInTurnTest {
         cluster.after(1, () -> absence = Optional.of("Holdfast is down"));
 
         assertThat(runUnattended()).isZero();
-        assertThat(cluster.evictions).containsExactly("db-0");
+        assertThat(cluster.evictions).containsExactly("db-1");
         assertThat(cluster.elapsed()).isLessThan(Duration.ofMinutes(1));
     }
 
     @Test
     void aPodThatHasOptedOutIsRestartedOnlyByAPerson() throws CommandFailed, Unanswerable {
-        state.change("db-0", pod -> pod.annotations = Map.of(WellKnown.MOVE_TO_COPIES, "false"));
+        state.change("db-1", pod -> pod.annotations = Map.of(WellKnown.MOVE_TO_COPIES, "false"));
 
         assertThat(runUnattended()).isZero();
-        assertThat(cluster.evictions).containsExactly("db-1");
+        assertThat(cluster.evictions).containsExactly("db-0");
         assertThat(
                         RestartPlan.of(
                                         cluster.look(_ -> true),
@@ -292,15 +292,15 @@ final class RestartsInTurnTest {
     })
     void unattendedAPodThatAsksToStayIsLeftAlone(String key, String value)
             throws CommandFailed, Unanswerable {
-        state.change("db-0", pod -> pod.annotations = Map.of(key, value));
-        assertSkippedButOnlyWarnsAPerson("db-0", "it has the annotation " + key + "=" + value);
+        state.change("db-1", pod -> pod.annotations = Map.of(key, value));
+        assertSkippedButOnlyWarnsAPerson("db-1", "it has the annotation " + key + "=" + value);
     }
 
     @Test
     void unattendedAnOptOutAsALabelCounts() throws CommandFailed, Unanswerable {
-        label("db-0", WellKnown.MOVE_TO_COPIES, "Off");
+        label("db-1", WellKnown.MOVE_TO_COPIES, "Off");
         assertSkippedButOnlyWarnsAPerson(
-                "db-0",
+                "db-1",
                 "it has the label holdfast.dev/move-to-copies=Off, and every value but true opts out");
     }
 
@@ -316,7 +316,7 @@ final class RestartsInTurnTest {
     @Test
     void theValueTrueAndTheHintsThatHoldfastWroteKeepNoPod() throws CommandFailed, Unanswerable {
         state.change(
-                "db-0",
+                "db-1",
                 pod ->
                         pod.annotations =
                                 Map.of(
@@ -324,21 +324,21 @@ final class RestartsInTurnTest {
                                         "true",
                                         "karpenter.sh/do-not-disrupt",
                                         "true"));
-        label("db-0", WellKnown.MARKS, "karpenter");
+        label("db-1", WellKnown.MARKS, "karpenter");
 
         runUnattended();
-        assertThat(cluster.evictions).containsExactly("db-0", "db-1");
+        assertThat(cluster.evictions).containsExactly("db-1", "db-0");
     }
 
     @Test
     void unattendedARestartAppliesNoUpdateThatIsHeldBack() throws CommandFailed, Unanswerable {
-        label("db-0", "controller-revision-hash", "old");
-        label("db-1", "controller-revision-hash", "new");
+        label("db-1", "controller-revision-hash", "old");
+        label("db-0", "controller-revision-hash", "new");
         state.put(new Change.ListedPut(List.of(new ListedFact.SetStatus("ns/db", "new", 0, 3))));
 
         assertSkippedButOnlyWarnsAPerson(
-                "db-0", "a restart would apply an update of statefulset/db");
-        assertThat(cluster.evictions).containsExactly("db-1");
+                "db-1", "a restart would apply an update of statefulset/db");
+        assertThat(cluster.evictions).containsExactly("db-0");
     }
 
     @Test
@@ -364,12 +364,12 @@ final class RestartsInTurnTest {
         store.stored = Map.of("wiki/files", "a2");
 
         assertSkippedButOnlyWarnsAPerson(
-                "db-0", "it may start on a2, where wiki/app is not Ready after an earlier restart");
-        assertThat(cluster.evictions).containsExactly("db-1");
+                "db-1", "it may start on a2, where wiki/app is not Ready after an earlier restart");
+        assertThat(cluster.evictions).containsExactly("db-0");
 
         cluster.cordon("a2");
         runUnattended();
-        assertThat(cluster.evictions).containsExactly("db-1", "db-0");
+        assertThat(cluster.evictions).containsExactly("db-0", "db-1");
     }
 
     @Test
@@ -378,17 +378,42 @@ final class RestartsInTurnTest {
         eventFailure = Optional.of("forbidden");
 
         assertThat(runUnattended()).isZero();
-        assertThat(announced).containsExactly("db-0", "db-1");
-        assertThat(logged()).contains("the restart of ns/db-0 was not written: forbidden");
+        assertThat(announced).containsExactly("db-1", "db-0");
+        assertThat(logged()).contains("the restart of ns/db-1 was not written: forbidden");
+    }
+
+    @Test
+    void unattendedAPrimaryStaysUnlessItsWorkloadAsksForMoves() throws CommandFailed, Unanswerable {
+        label("db-1", "role", "primary");
+        assertSkippedButOnlyWarnsAPerson("db-1", "it is the primary");
+        assertThat(cluster.evictions).containsExactly("db-0");
+
+        state.change("db-1", pod -> pod.annotations = Map.of(WellKnown.MOVE_BACK, "true"));
+        runUnattended();
+        assertThat(cluster.evictions).containsExactly("db-0", "db-1");
+    }
+
+    @Test
+    void aPersonsRunRestartsThePrimaryLast() throws Unanswerable {
+        label("db-1", "role", "primary");
+
+        assertThat(
+                        RestartPlan.of(
+                                        cluster.look(_ -> true),
+                                        new RestartPlan.Choice("", Optional.empty(), false),
+                                        Optional.empty(),
+                                        MissedRestarts.NONE)
+                                .text())
+                .containsSubsequence("ns/db-0", "ns/db-1", "ns/db-1: it is the primary");
     }
 
     @Test
     void unattendedTheAdviceForAnEmptyDirIsACommandOfItsOwn() throws CommandFailed, Unanswerable {
-        cluster.giveEmptyDir("db-0");
+        cluster.giveEmptyDir("db-1");
 
         runUnattended();
         assertThat(logged())
-                .contains("yourself: holdfast move --to-copies --delete-emptydir-data ns/db-0");
+                .contains("yourself: holdfast move --to-copies --delete-emptydir-data ns/db-1");
     }
 
     @Test

@@ -83,6 +83,7 @@ public final class AutoscalerHints extends Reconciler {
         final Instant begun;
         final int size;
         final Queue<String> members;
+        final Map<String, String> kept = new HashMap<>();
         int marked;
         int failures;
         boolean again;
@@ -117,6 +118,10 @@ public final class AutoscalerHints extends Reconciler {
     private final Set<String> rechecked = new HashSet<>();
 
     private final Map<String, Integer> counts = new ConcurrentHashMap<>();
+
+    /** By key, the pods whose hints keep a drifted node, with those nodes. */
+    private final Map<String, Map<String, String>> kept = new ConcurrentHashMap<>();
+
     private final LongAdder written = new LongAdder();
     private final LongAdder failed = new LongAdder();
 
@@ -158,6 +163,15 @@ public final class AutoscalerHints extends Reconciler {
     /** How many members are marked; none while this instance does not lead. */
     public double marked() {
         return counts.values().stream().mapToInt(Integer::intValue).sum();
+    }
+
+    /**
+     * Returns the nodes that Karpenter must replace and may not, by the keys of the marked pods.
+     */
+    public Map<String, String> keptNodes() {
+        Map<String, String> all = new HashMap<>();
+        kept.values().forEach(all::putAll);
+        return all;
     }
 
     /** How often the autoscaler hints of a pod were added or removed. */
@@ -239,6 +253,7 @@ public final class AutoscalerHints extends Reconciler {
         retried.clear();
         rechecked.clear();
         counts.clear();
+        kept.clear();
     }
 
     @Override
@@ -314,6 +329,7 @@ public final class AutoscalerHints extends Reconciler {
             if (names.isEmpty()) {
                 dampings.remove(key);
                 counts.remove(key);
+                kept.remove(key);
                 return Optional.empty();
             }
             damping.retain(names);
@@ -335,11 +351,12 @@ public final class AutoscalerHints extends Reconciler {
                             rechecked.add(key);
                             return drifted.test(node.name());
                         };
-                update(
-                        pod,
-                        HintNeed.of(view, pod, listed, hasDrifted, clock.instant()),
-                        pass,
-                        damping);
+                HintNeed need = HintNeed.of(view, pod, listed, hasDrifted, clock.instant());
+                update(pod, need, pass, damping);
+                if (need == HintNeed.NEEDED
+                        && pod.node().map(view::node).filter(hasDrifted).isPresent()) {
+                    pass.kept.put(pod.key(), pod.node().orElseThrow());
+                }
                 if (RoomBesideCopies.needsCopy(view, pod)) {
                     rechecked.add(key);
                 }
@@ -375,6 +392,7 @@ public final class AutoscalerHints extends Reconciler {
 
     private Optional<Duration> end(ClusterView view, String key, Pass pass, HintDamping damping) {
         counts.put(key, pass.marked);
+        kept.put(key, pass.kept);
         pauses.passEnded(key, pass.size);
         if (pass.again) {
             enqueue(key);

@@ -22,6 +22,7 @@ final class EventLimits {
     /** Topics whose pauses are remembered. */
     private static final int MEMORY = 10_000;
 
+    private final long pace;
     private final Map<String, Pause> pauses = new LinkedHashMap<>();
 
     /** When the burst would be whole again; time that has passed since gives events back. */
@@ -34,15 +35,24 @@ final class EventLimits {
         }
     }
 
+    EventLimits() {
+        this(PACE);
+    }
+
+    /** Creates limits under which an event costs another time than {@link #PACE}. */
+    EventLimits(Duration pace) {
+        this.pace = pace.toMillis();
+    }
+
     /** Counts an event and begins the pause of its topic; false if the event has to wait. */
     boolean take(String topic, long now, Duration pause) {
-        wholeAt = Math.clamp(wholeAt, now, now + BURST * PACE.toMillis());
-        boolean burstIsSpent = wholeAt - now > (BURST - 1) * PACE.toMillis();
+        wholeAt = Math.clamp(wholeAt, now, now + BURST * pace);
+        boolean burstIsSpent = wholeAt - now > (BURST - 1) * pace;
         @Nullable Pause last = pauses.get(topic);
         if (burstIsSpent || (last != null && last.covers(now))) {
             return false;
         }
-        wholeAt += PACE.toMillis();
+        wholeAt += pace;
         pauses.put(topic, new Pause(now, now + pause.toMillis()));
         if (pauses.size() > MEMORY) {
             pauses.remove(pauses.keySet().iterator().next());

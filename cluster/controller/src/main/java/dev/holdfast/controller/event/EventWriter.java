@@ -32,10 +32,15 @@ final class EventWriter {
     private final KubernetesClient client;
     private final String instance;
     private final Clock clock;
-    private final EventLimits limits = new EventLimits();
+    private final EventLimits limits;
 
     /** The caller closes the client. */
     EventWriter(KubernetesClient client, String instance, Clock clock) {
+        this(client, instance, clock, new EventLimits());
+    }
+
+    EventWriter(KubernetesClient client, String instance, Clock clock, EventLimits limits) {
+        this.limits = limits;
         this.client = client;
         this.instance = instance;
         this.clock = clock;

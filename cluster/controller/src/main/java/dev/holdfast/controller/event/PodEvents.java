@@ -67,7 +67,7 @@ public final class PodEvents {
         return writer.write(key, pod, warning.text(), AGAIN);
     }
 
-    private static ObjectReference reference(String namespace, String name, String uid) {
+    static ObjectReference reference(String namespace, String name, String uid) {
         return new ObjectReferenceBuilder()
                 .withApiVersion("v1")
                 .withKind("Pod")

@@ -64,17 +64,6 @@ public final class PolicyEvents {
                 begun ? Duration.ZERO : SAFE_AGAIN);
     }
 
-    /** Writes that a member was evicted to move it, or that this gained nothing; false if not. */
-    public boolean recordMove(String namespace, String name, boolean missed, String note) {
-        return writer.write(
-                namespace + "/" + name,
-                () -> reference(client, namespace, name),
-                missed
-                        ? new EventWriter.Text("Warning", "MoveMissed", "Move", note)
-                        : new EventWriter.Text("Normal", "MemberMoved", "Move", note),
-                Duration.ZERO);
-    }
-
     /** Writes a warning about a policy, unless that was done a short time ago. */
     void warn(String namespace, String name, PodEvents.Warning warning) {
         writer.write(

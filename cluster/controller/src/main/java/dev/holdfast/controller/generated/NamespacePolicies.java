@@ -152,7 +152,10 @@ final class NamespacePolicies {
                                     .collect(Collectors.toSet()));
             generation.policies().forEach(this::reconcilePolicy);
             releaseTakenOver();
-            for (Generation.LeftOut left : generation.leftOut()) {
+            // A single pod needs no policy.
+            List<Generation.LeftOut> leftOut =
+                    generation.leftOut().stream().filter(left -> !left.single()).toList();
+            for (Generation.LeftOut left : leftOut) {
                 String note = "%s gets no policy. %s".formatted(left.name(), left.why());
                 warnOnce(
                         left.name(),
@@ -161,12 +164,7 @@ final class NamespacePolicies {
             }
             recordedWarnings = warnings;
             return new Result(
-                    requeueAfter,
-                    (int) generation.leftOut().stream().filter(left -> !left.single()).count(),
-                    failing,
-                    notEnforced,
-                    uncovered(),
-                    created);
+                    requeueAfter, leftOut.size(), failing, notEnforced, uncovered(), created);
         }
 
         private void reconcilePolicy(Generation.Outcome outcome) {

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param namespaces a group for each way in which namespaces are switched on
  * @param remote empty if there are none
  * @param stranded the same
+ * @param moves empty if no pod is to be placed better
  */
 public record InstallationFacts(
         Instant time,
@@ -23,7 +24,8 @@ public record InstallationFacts(
         List<Storage> storage,
         List<Namespaces> namespaces,
         Optional<Remote> remote,
-        Optional<Stranded> stranded) {
+        Optional<Stranded> stranded,
+        Optional<Moves> moves) {
     public InstallationFacts {
         storage = List.copyOf(storage);
         namespaces = List.copyOf(namespaces);
@@ -87,8 +89,32 @@ public record InstallationFacts(
      */
     public record Stranded(int count, List<String> names) {}
 
+    /**
+     * What would make databases safer, or pods local.
+     *
+     * @param planned what Holdfast will do by itself
+     * @param manual what needs a person
+     */
+    public record Moves(MoveList planned, MoveList manual) {}
+
+    /**
+     * One of the two lists.
+     *
+     * @param first the first few of {@code count} entries
+     */
+    public record MoveList(int count, List<MoveEntry> first) {}
+
+    /**
+     * A database that misses a goal or has a move planned, or a remote pod.
+     *
+     * @param name {@code namespace/name} of the policy or the pod
+     * @param commands what a person can run
+     * @param byRestart whether this is a pod that {@code move --to-copies} may bring to a copy
+     */
+    public record MoveEntry(String name, String text, List<String> commands, boolean byRestart) {}
+
     InstallationFacts at(Instant other) {
         return new InstallationFacts(
-                other, version, webhooks, scheduler, storage, namespaces, remote, stranded);
+                other, version, webhooks, scheduler, storage, namespaces, remote, stranded, moves);
     }
 }

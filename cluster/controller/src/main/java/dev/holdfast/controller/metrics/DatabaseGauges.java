@@ -7,6 +7,7 @@ import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.policy.PolicyStatus.Condition;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.status.Survival;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PendingPolicy;
 import dev.holdfast.view.PolicyMembers;
@@ -16,16 +17,18 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapsho
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Eight series for each policy: what it is, and what its status says. Only the leader has them,
- * from its first judgement of the policy until the policy is gone. They are made for each scrape,
+ * Nine series for each policy: what it is, and what its status says. Only the leader has them, from
+ * its first judgement of the policy until the policy is gone. They are made for each scrape,
  * because a meter of Micrometer keeps most of a kilobyte.
  *
  * <p>No label is called {@code namespace}: Prometheus gives that name to the namespace of the pod
@@ -105,6 +108,11 @@ public final class DatabaseGauges implements LeaderTask, MultiCollector {
                                 "1 while no goal is known to fail, and one is not known to hold",
                                 rows,
                                 row -> is(row.status, Result.UNKNOWN)),
+                        state(
+                                "guessed",
+                                "1 while the goals are unknown only because a role is a guess",
+                                rows,
+                                row -> isOnlyGuessed(view, row.key, row.status)),
                         state(
                                 "unavailable",
                                 "1 while some data cannot be read or written",
@@ -187,6 +195,28 @@ public final class DatabaseGauges implements LeaderTask, MultiCollector {
                 key,
                 status,
                 (policy, role) -> AcceptedPauses.areAccepted(view, policy, role));
+    }
+
+    /** A healthy RabbitMQ is such a case, because each queue has its own number of copies. */
+    private static boolean isOnlyGuessed(ClusterView view, String key, PolicyStatus status) {
+        return is(status, Result.UNKNOWN)
+                && !isRefused(status)
+                && view.policy(key)
+                        .filter(policy ->
+                                policy.roles().stream()
+                                                .anyMatch(role ->
+                                                        role.role()
+                                                                .doubtOf(Result.HOLD)
+                                                                .isPresent())
+                                        && IntStream.range(0, policy.roles().size())
+                                                .mapToObj(role ->
+                                                        Survival.arithmetic(
+                                                                view.at(Instant.now()),
+                                                                policy,
+                                                                role))
+                                                .flatMap(List::stream)
+                                                .allMatch(goal -> goal.result() == Result.HOLD))
+                        .isPresent();
     }
 
     private static boolean isSingle(PolicyMembers policy, String role) {

@@ -1,6 +1,7 @@
 package dev.holdfast.controller.metrics;
 
 import dev.holdfast.controller.LeaderTask;
+import dev.holdfast.controller.status.MoveNotes;
 import dev.holdfast.status.DataDistance;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.whatif.RemotePods;
@@ -20,7 +21,12 @@ import java.util.Map;
  */
 public final class LocalityGauge implements LeaderTask, MultiCollector {
 
+    private final MoveNotes moves;
     private volatile ClusterView latest = ClusterView.EMPTY;
+
+    public LocalityGauge(MoveNotes moves) {
+        this.moves = moves;
+    }
 
     @Override
     public void standBy(ClusterView view) {
@@ -38,11 +44,23 @@ public final class LocalityGauge implements LeaderTask, MultiCollector {
         Map<String, RemotePods> remote = RemotePods.byNamespace(view);
         List<GaugeSnapshot.GaugeDataPointSnapshot> series = new ArrayList<>();
         List<GaugeSnapshot.GaugeDataPointSnapshot> required = new ArrayList<>();
+        List<GaugeSnapshot.GaugeDataPointSnapshot> left = new ArrayList<>();
         DataDistance.byNamespace(view)
                 .forEach((namespace, counts) -> {
                     required.add(
                             new GaugeSnapshot.GaugeDataPointSnapshot(
                                     remote.getOrDefault(namespace, RemotePods.NONE).required(),
+                                    Labels.of("database_namespace", namespace),
+                                    null));
+                    left.add(
+                            new GaugeSnapshot.GaugeDataPointSnapshot(
+                                    remote.containsKey(namespace)
+                                            ? (double)
+                                                    view.pods(namespace).stream()
+                                                            .filter(pod ->
+                                                                    moves.leavesRemote(view, pod))
+                                                            .count()
+                                            : 0,
                                     Labels.of("database_namespace", namespace),
                                     null));
                     for (DataDistance distance : DataDistance.values()) {
@@ -69,6 +87,11 @@ public final class LocalityGauge implements LeaderTask, MultiCollector {
                                 new MetricMetadata(
                                         "holdfast_locality_required_remote_pods",
                                         "Pods with the locality Required that run on a node without a current copy"),
-                                required));
+                                required),
+                        new GaugeSnapshot(
+                                new MetricMetadata(
+                                        "holdfast_locality_left_remote_pods",
+                                        "Remote pods for which Holdfast plans no move"),
+                                left));
     }
 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.holdfast.cluster.document.Field;
 import dev.holdfast.cluster.live.Kinds;
 import dev.holdfast.cluster.object.PodReader;
+import dev.holdfast.kube.ApiErrors;
 import dev.holdfast.kube.Evictions;
 import dev.holdfast.kube.ObjectTree;
 import dev.holdfast.kube.PodRef;
@@ -18,6 +19,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.FilterWatchListDeletable;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.time.Duration;
@@ -102,7 +104,16 @@ record ApiServerMoves(KubernetesClient client) implements MoveApi {
     @Override
     public Optional<String> evict(PodState pod, boolean dryRun) {
         PodRef ref = PodRef.of(pod);
-        return switch (dryRun ? Evictions.dryRun(client, ref) : Evictions.evict(client, ref)) {
+        Evictions.Outcome outcome;
+        try {
+            outcome = dryRun ? Evictions.dryRun(client, ref) : Evictions.evict(client, ref);
+        } catch (KubernetesClientException e) {
+            return Optional.of(
+                    Optional.of(ApiErrors.message(e))
+                            .filter(Evictions::isDenial)
+                            .orElseThrow(() -> e));
+        }
+        return switch (outcome) {
             case Evictions.Outcome.Evicted _ -> Optional.empty();
             case Evictions.Outcome.Gone _ -> Optional.of("it is gone");
             case Evictions.Outcome.Refused(String why) -> Optional.of(why);

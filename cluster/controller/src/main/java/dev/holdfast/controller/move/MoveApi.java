@@ -25,7 +25,7 @@ interface MoveApi {
 
     /**
      * Evicts the pod with this uid, or tries that as a dry run. Returns the API server's message if
-     * it refuses.
+     * a webhook or a budget refuses.
      */
     Optional<String> evict(PodState pod, boolean dryRun);
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
 /** The past moves of one policy, and the limits that follow from them. */
 record MoveHistory(MoveBackStatus status) {
     /**
-     * After this many moves that gained nothing, no member is moved until the goals hold or the
+     * After this many moves that gained nothing, no member is moved until none needs to, or the
      * spec changes.
      */
     static final int MOST_MISSES = 3;
@@ -100,12 +100,13 @@ record MoveHistory(MoveBackStatus status) {
     }
 
     /** What keeps the next move from being made now. */
-    Optional<MoveStep.Wait> limit(MoveBack wanted, Instant now) {
-        if (status.misses() >= MOST_MISSES) {
+    Optional<MoveStep.Wait> limit(MoveBack wanted, Move.Aim aim, Instant now) {
+        // Moves to copies end sooner, so that they leave a try for a goal.
+        if (status.misses() >= (aim == Move.Aim.GOAL ? MOST_MISSES : MOST_MISSES - 1)) {
             return Optional.of(
                     new MoveStep.Wait(
                             MoveState.GaveUp,
-                            ("%d moves gained nothing, so no member is moved until the goals hold or the spec"
+                            ("%d moves gained nothing, so no member is moved until none needs to, or the spec"
                                             + " changes. The events MoveMissed say where the pods went")
                                     .formatted(status.misses())));
         }
@@ -129,7 +130,7 @@ record MoveHistory(MoveBackStatus status) {
         return Optional.of(
                 new MoveStep.Wait(
                         state,
-                        why + "; the next move waits until " + end,
+                        why + "; the next move waits until " + end.truncatedTo(ChronoUnit.SECONDS),
                         Duration.between(now, end)));
     }
 }

@@ -81,7 +81,7 @@ record MoveProbes(MoveApi api, MoveRoom room) {
                 : new MoveStep.Evict(move, node.get());
     }
 
-    /** Returns the wait after the eviction webhook or a PodDisruptionBudget has refused. */
+    /** Returns the wait after a webhook or a PodDisruptionBudget has refused. */
     static Wait refused(PodState pod, String words) {
         return new Wait(
                 MoveState.EvictionRefused,

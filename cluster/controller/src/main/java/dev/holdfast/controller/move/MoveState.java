@@ -13,6 +13,8 @@ enum MoveState {
     WaitingForDrain(Kind.PROGRESSING),
     WaitingForRollout(Kind.PROGRESSING),
     WaitingForTurn(Kind.PROGRESSING),
+    WaitingForWindow(Kind.PROGRESSING),
+    Announced(Kind.PROGRESSING),
     HourlyLimit(Kind.PROGRESSING),
     DailyLimit(Kind.PROGRESSING),
     BackingOff(Kind.PROGRESSING),

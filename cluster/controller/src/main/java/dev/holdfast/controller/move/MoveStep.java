@@ -11,8 +11,14 @@ sealed interface MoveStep {
      *
      * @param message for people; it stays the same while time passes
      * @param again when to look again although the view tells of no change
+     * @param command with which a person can make the move that Holdfast does not make
      */
-    record Wait(MoveState state, String message, Optional<Duration> again) implements MoveStep {
+    record Wait(MoveState state, String message, Optional<Duration> again, Optional<String> command)
+            implements MoveStep {
+        Wait(MoveState state, String message, Optional<Duration> again) {
+            this(state, message, again, Optional.empty());
+        }
+
         /** Waits until the view changes. */
         Wait(MoveState state, String message) {
             this(state, message, Optional.empty());
@@ -20,6 +26,10 @@ sealed interface MoveStep {
 
         Wait(MoveState state, String message, Duration again) {
             this(state, message, Optional.of(again));
+        }
+
+        Wait with(String forPerson) {
+            return new Wait(state, message, again, Optional.of(forPerson));
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.holdfast.controller.move;
 
 import dev.holdfast.controller.Reconciler;
-import dev.holdfast.controller.event.PolicyEvents;
+import dev.holdfast.controller.event.MoveEventWriter;
 import dev.holdfast.controller.move.MoveStep.Wait;
 import dev.holdfast.controller.status.MoveNotes;
 import dev.holdfast.policy.MoveBack;
@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,10 +30,13 @@ import org.jspecify.annotations.Nullable;
  * Moves the members of policies with {@code spec.moveBack}, one of each policy at a time. A move is
  * in the policy's status before its pod is evicted, so a new leader keeps the limits.
  *
- * <p>A move must improve a missed goal. Placements are compared by the units that are missing after
- * the worst failure, then by the units in the fullest zone, then by how many zones are that full;
- * racks and nodes likewise. So members never move in circles. A new instance counts {@code after}
- * from its own start.
+ * <p>A move improves a missed goal. Placements are compared by the units that are missing after the
+ * worst failure, then by the units in the fullest zone, then by how many zones are that full; racks
+ * and nodes likewise. So members never move in circles. A new instance counts {@code after} from
+ * its own start.
+ *
+ * <p>Under a generated policy, a move may also bring a remote member to its copies. That makes no
+ * placement worse by this order.
  */
 public final class MovesBack extends Reconciler {
     /** The least time between two reconciles of one policy. */
@@ -60,7 +64,8 @@ public final class MovesBack extends Reconciler {
             MoveApi api,
             PresetResources resources,
             MoveNotes notes,
-            MoveEvents.Recorder recorder,
+            MoveTimes times,
+            Predicate<MoveEventWriter.Event> recorder,
             MeterRegistry registry,
             Supplier<Schedulers> schedulers,
             BooleanSupplier mayWrite,
@@ -75,7 +80,7 @@ public final class MovesBack extends Reconciler {
         this.clock = clock;
 
         this.room = new MoveRoom(api);
-        this.defaults = new DefaultMoves(resources);
+        this.defaults = new DefaultMoves(resources, times);
         this.shared = new PolicyMoves.Shared(api, room, defaults, nodes, events, metrics, mayWrite);
     }
 
@@ -91,7 +96,8 @@ public final class MovesBack extends Reconciler {
             KubernetesClient client,
             PresetResources resources,
             MoveNotes notes,
-            PolicyEvents events,
+            MoveTimes times,
+            MoveEventWriter events,
             Supplier<Schedulers> schedulers,
             BooleanSupplier mayWrite,
             MeterRegistry registry) {
@@ -99,7 +105,8 @@ public final class MovesBack extends Reconciler {
                 new ApiServerMoves(client),
                 resources,
                 notes,
-                events::recordMove,
+                times,
+                events::write,
                 registry,
                 schedulers,
                 mayWrite,
@@ -194,7 +201,9 @@ public final class MovesBack extends Reconciler {
                         wait.state().kind == MoveState.Kind.PROGRESSING,
                         wait.state().name(),
                         wait.message(),
-                        moves.history()));
+                        moves.history(),
+                        moves.aim().filter(_ -> wait.state().kind == MoveState.Kind.PROGRESSING),
+                        wait.command()));
         metrics.note(key, wait.state());
         return wait.again();
     }

@@ -7,6 +7,9 @@ import dev.holdfast.fit.NodeFit;
 import dev.holdfast.move.Move;
 import dev.holdfast.move.MoveAnswer;
 import dev.holdfast.move.Moves;
+import dev.holdfast.move.MovesToCopies;
+import dev.holdfast.move.NextPod;
+import dev.holdfast.move.Primaries;
 import dev.holdfast.move.StayReason;
 import dev.holdfast.move.check.MoveCheck;
 import dev.holdfast.move.check.MoveDecision;
@@ -15,6 +18,7 @@ import dev.holdfast.policy.MoveBackStatus.MoveStatus;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.facts.MoveWish;
 import dev.holdfast.reason.HoldfastCommand;
+import dev.holdfast.status.DataDistance;
 import dev.holdfast.status.Survival;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
@@ -61,6 +65,7 @@ final class NextMove {
     private final Set<String> passedOver = new HashSet<>();
     private final Map<Set<String>, Optional<MoveAnswer>> answers = new HashMap<>();
     private @Nullable NodeFit room;
+    private @Nullable Result result;
 
     NextMove(
             ClusterView view,
@@ -108,13 +113,34 @@ final class NextMove {
         return wish;
     }
 
+    /** Whether nobody has asked for the moves of this policy. */
+    boolean isByDefault() {
+        return wish != MoveWish.ASKED;
+    }
+
+    /** Whether a goal fails, or a member that is to be local is remote. */
+    boolean isNeeded() {
+        return result() == Result.FAIL || hasRemoteMember();
+    }
+
+    /** A policy that a person wrote asks only for the moves that improve its goals. */
+    private boolean hasRemoteMember() {
+        return DefaultMoves.isGenerated(policy.policy())
+                && policy.members().size() > 1
+                && policy.members().stream().anyMatch(pod -> MovesToCopies.isWanted(view, pod));
+    }
+
     /** The worst result of all goals. */
     Result result() {
-        return IntStream.range(0, policy.roles().size())
-                .mapToObj(role -> Survival.ownGoals(view, policy, role))
-                .flatMap(List::stream)
-                .map(Survival.GoalReport::result)
-                .reduce(Result.HOLD, Result::worse);
+        if (result == null) {
+            result =
+                    IntStream.range(0, policy.roles().size())
+                            .mapToObj(role -> Survival.ownGoals(view, policy, role))
+                            .flatMap(List::stream)
+                            .map(Survival.GoalReport::result)
+                            .reduce(Result.HOLD, Result::worse);
+        }
+        return result;
     }
 
     /** The first member that is not back and current. Goals may fail only because it is away. */
@@ -141,14 +167,21 @@ final class NextMove {
         return pod(move.pod()).filter(pod -> pod.uid().equals(move.uid()) && !pod.terminating());
     }
 
-    /** The pod that was made in the place of an evicted one: of its name, or else the youngest. */
-    Optional<PodState> successor(MoveStatus move) {
-        return pod(move.pod())
-                .or(() -> moves.members().stream().max(Comparator.comparingLong(PodState::created)))
-                .filter(pod -> !pod.uid().equals(move.uid()));
+    /** The pod that was made in the place of an evicted one. */
+    Optional<NextPod> successor(MoveStatus move) {
+        return NextPod.of(view, move.pod(), move.uid(), policy.members().stream());
     }
 
-    /** Whether a member is better placed than on the node that it left. */
+    /** Whether a member has come to its copies, or else lacks nothing that a move could bring. */
+    boolean isAtHome(NextPod next, String from) {
+        return (next.local()
+                        && Optional.ofNullable(view.node(from))
+                                .filter(node -> DataDistance.isBeside(view, next.pod(), node))
+                                .isEmpty())
+                || (result() == Result.HOLD && !MovesToCopies.isWanted(view, next.pod()));
+    }
+
+    /** Whether a member improves a goal that would fail with it on the node that it left. */
     boolean hasGained(PodState successor, String from) {
         PodState before = successor.runningOn(from);
         ClusterView unmoved = view.apply(new Change.PodPut(before));
@@ -161,30 +194,58 @@ final class NextMove {
 
     /** The engine's next move of a member that was not {@link #passOver passed over}. */
     Optional<MoveAnswer> answer() {
-        return answers.computeIfAbsent(Set.copyOf(passedOver), moves::next);
+        return answers.computeIfAbsent(Set.copyOf(passedOver), this::answer);
     }
 
-    /**
-     * Returns what keeps one member from a move that nobody asked for. Another member may still
-     * move.
-     */
-    Optional<Wait> hold(Move move, MoveHistory history) {
-        if (wish == MoveWish.ASKED) {
-            return Optional.empty();
+    /** Goals come first. */
+    private Optional<MoveAnswer> answer(Set<String> except) {
+        Optional<MoveAnswer> forGoal =
+                result() == Result.FAIL ? moves.next(except) : Optional.empty();
+        if (forGoal.filter(Move.class::isInstance).isPresent() || !hasRemoteMember()) {
+            return forGoal;
         }
+        Optional<MoveAnswer> toCopies =
+                new MovesToCopies(
+                                view, moves, move -> defaults.caution(this, move).isPresent(), now)
+                        .next(except);
+        return toCopies.filter(Move.class::isInstance).or(() -> forGoal).or(() -> toCopies);
+    }
+
+    /** Returns what keeps one member from a move. Another member may still move. */
+    Optional<Wait> hold(Move move, MoveHistory history) {
+        return defaults.caution(this, move)
+                .map(why -> needsPerson(move, why))
+                .or(() -> isByDefault() ? defaults.limit(this, history, move) : Optional.empty());
+    }
+
+    private Wait needsPerson(Move move, String why) {
         PodState pod = move.pod();
-        return defaults.caution(view, policy.policy(), move)
-                .map(why ->
-                        new Wait(
-                                MoveState.NeedsPerson,
-                                "%s would be safer on %s, but is not restarted: %s. To move it yourself: %s"
-                                        .formatted(
-                                                pod.name(),
-                                                Wording.names(move.to()),
-                                                why,
-                                                HoldfastCommand.move(pod.namespace(), pod.name())),
-                                MoveProbes.RETRY_DELAY.multipliedBy(4)))
-                .or(() -> defaults.limit(this, history, move));
+        boolean forGoal = move.aim() == Move.Aim.GOAL;
+        String fact =
+                "%s would be %s on %s, but is not restarted: %s. "
+                        .formatted(
+                                pod.name(),
+                                forGoal ? "safer" : "local",
+                                Wording.names(move.to()),
+                                why);
+        Duration again = MoveProbes.RETRY_DELAY.multipliedBy(4);
+        if (Primaries.isPrimary(view, pod)) {
+            return new Wait(
+                    MoveState.NeedsPerson, fact + "First hand its role to another member", again);
+        }
+        String command =
+                forGoal
+                        ? HoldfastCommand.move(pod.namespace(), pod.name())
+                        : HoldfastCommand.moveToCopies(pod.namespace(), pod.name());
+        String unless =
+                !Primaries.isNamed(view, pod) && Primaries.doubtAbout(view, pod).isPresent()
+                        ? ", unless it is the primary"
+                        : "";
+        return new Wait(
+                        MoveState.NeedsPerson,
+                        fact + "To move it yourself%s: %s".formatted(unless, command),
+                        again)
+                .with(command);
     }
 
     void passOver(Move move) {
@@ -199,42 +260,50 @@ final class NextMove {
 
     /** Why no member moves, and what a person can do. */
     Wait of(StayReason stay) {
-        String help =
-                switch (stay.cause()) {
-                    case VOLUME_CANNOT_FOLLOW, DELETES_DATA ->
-                            suggestMoveCommand(stay.pod()).orElseGet(this::advice);
-                    case NO_ROOM, EVICTION_REFUSED -> "";
-                    default -> advice();
-                };
         MoveState state = MoveState.of(stay.cause());
         // Pods of other namespaces come and go without an event for this policy.
-        return state == MoveState.NoRoom
-                        || state == MoveState.EvictionRefused
-                        || state == MoveState.MayNotGain
-                ? new Wait(state, stay.text() + help, MoveProbes.RETRY_DELAY)
-                : new Wait(state, stay.text() + help);
+        Optional<Duration> again =
+                Optional.of(MoveProbes.RETRY_DELAY)
+                        .filter(_ ->
+                                state == MoveState.NoRoom
+                                        || state == MoveState.EvictionRefused
+                                        || state == MoveState.MayNotGain);
+        PodState pod = stay.pod();
+        if ((state == MoveState.VolumeCannotFollow || state == MoveState.DeletesData)
+                && mayBeRebuilt(pod)) {
+            String command = HoldfastCommand.move(pod.namespace(), pod.name());
+            return new Wait(
+                            state,
+                            "%s. \"%s\" rebuilds it there, and asks before it deletes data"
+                                    .formatted(stay.text(), command))
+                    .with(command);
+        }
+        return state == MoveState.NoRoom || state == MoveState.EvictionRefused
+                ? new Wait(state, stay.text(), again)
+                : new Wait(
+                        state,
+                        "%s. \"%s\" says what helps"
+                                .formatted(
+                                        stay.text(),
+                                        result() == Result.FAIL
+                                                ? HoldfastCommand.advise(pod.namespace())
+                                                : HoldfastCommand.locality(pod.namespace())),
+                        again);
     }
 
     /**
-     * Suggests {@code holdfast move}, unless that would refuse. It may still refuse because of new
-     * volumes, and then says what to do.
+     * Whether to suggest {@code holdfast move}. That may still refuse because of new volumes, and
+     * then says what to do.
      */
-    private Optional<String> suggestMoveCommand(PodState pod) {
-        MoveCheck check = new MoveCheck(view, room(), DisruptionBudgets.NONE, now);
-        return check.ifOthersAreFilled(pod) instanceof MoveDecision.Go
-                ? Optional.of(
-                        ". \"%s\" rebuilds it there, and asks before it deletes data"
-                                .formatted(HoldfastCommand.move(pod.namespace(), pod.name())))
-                : Optional.empty();
-    }
-
-    private String advice() {
-        return ". \"holdfast advise -n %s\" says what helps".formatted(policy.policy().namespace());
+    private boolean mayBeRebuilt(PodState pod) {
+        return !Primaries.isPrimary(view, pod)
+                && new MoveCheck(view, room(), DisruptionBudgets.NONE, now).ifOthersAreFilled(pod)
+                        instanceof MoveDecision.Go;
     }
 
     /** Returns the wait until the nodes and the members have been stable for long enough. */
     Optional<Wait> tooEarly(Move move, StableNodes nodes) {
-        Duration after = Duration.ofSeconds(wanted.afterSeconds());
+        Duration after = defaults.times().of(Duration.ofSeconds(wanted.afterSeconds()));
         Instant stable =
                 nodes.stableAt(move.to(), policy.policy().spec().domains().getFirst(), after);
         if (stable.isAfter(now)) {

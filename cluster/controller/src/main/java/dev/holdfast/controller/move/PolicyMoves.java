@@ -2,7 +2,9 @@ package dev.holdfast.controller.move;
 
 import dev.holdfast.controller.move.MoveStep.Evict;
 import dev.holdfast.controller.move.MoveStep.Wait;
+import dev.holdfast.kube.Evictions;
 import dev.holdfast.move.Move;
+import dev.holdfast.move.NextPod;
 import dev.holdfast.move.StayReason;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.MoveBackStatus;
@@ -12,7 +14,7 @@ import dev.holdfast.policy.PolicyStatus.Condition;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.facts.MoveWish;
-import dev.holdfast.view.PodState;
+import dev.holdfast.reason.ShellCommand;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,6 +34,9 @@ import org.slf4j.LoggerFactory;
 final class PolicyMoves {
     /** A pod that is still there so long after its eviction was not evicted. */
     static final Duration IN_DOUBT = Duration.ofSeconds(30);
+
+    /** A webhook that denies an eviction may have an operator restart the pod within this time. */
+    static final Duration AFTER_DENIAL = Duration.ofMinutes(10);
 
     private static final Logger LOG = LoggerFactory.getLogger(PolicyMoves.class);
 
@@ -60,6 +65,15 @@ final class PolicyMoves {
     private @Nullable Wait cachedRefusal;
 
     private Instant refusalExpiresAt = Instant.MIN;
+
+    /** How a webhook has denied the eviction of the open move. */
+    private @Nullable Wait denial;
+
+    private @Nullable MoveNotice notice;
+
+    /** What the move is for that the last step has found, and that no caution holds up. */
+    private Optional<Move.Aim> aim = Optional.empty();
+
     private boolean asked;
 
     /** What all policies share. */
@@ -92,6 +106,11 @@ final class PolicyMoves {
         return history.status();
     }
 
+    /** What the next move or the open one is for; empty without one. */
+    Optional<Move.Aim> aim() {
+        return aim;
+    }
+
     /** Whether the last step asked the API server. */
     boolean hasAsked() {
         return asked;
@@ -103,8 +122,11 @@ final class PolicyMoves {
         Optional<MoveStatus> open = history.open();
         Optional<Wait> underWay = open.flatMap(move -> finish(next, move, stored));
         if (underWay.isPresent()) {
+            // A new leader does not know what the open move is for.
+            aim = aim.or(() -> Optional.of(Move.Aim.GOAL));
             return underWay.get();
         }
+        aim = Optional.empty();
         return switch (decide(next, stored, history)) {
             case Wait wait -> wait;
             case Evict evict -> {
@@ -133,32 +155,86 @@ final class PolicyMoves {
             }
             if (next.now().isBefore(evictionUncertainUntil)) {
                 return Optional.of(
-                        moving(move, Duration.between(next.now(), evictionUncertainUntil)));
+                        denial != null
+                                ? denial
+                                : moving(
+                                        move,
+                                        Duration.between(next.now(), evictionUncertainUntil)));
+            }
+            if (denial != null) {
+                // It counts as a miss, or the webhook would be asked again and again.
+                events.missed(policy, denial.message());
+                end(false);
+                return Optional.empty();
             }
         }
+        denial = null;
         if (planned != null || next.untouched(move).isPresent()) {
             cancel(policy);
             return Optional.empty();
         }
-        Optional<PodState> successor = next.successor(move);
-        if (successor.filter(pod -> pod.node().isPresent()).isPresent()) {
+        Optional<NextPod> successor = next.successor(move);
+        Optional<String> node = successor.flatMap(its -> its.pod().node());
+        if (node.isPresent()) {
             room.release(policy.key());
         }
         Optional<Wait> lag = next.lag();
         if (lag.isPresent()) {
-            String text =
-                    "%s moves from %s; %s".formatted(move.pod(), move.from(), lag.get().message());
-            return Optional.of(new Wait(MoveState.Moving, text, lag.get().again()));
+            return Optional.of(
+                    underWay(
+                            next,
+                            move,
+                            lag.get(),
+                            successor.filter(its -> its.pod().ready()).isPresent()));
         }
+        boolean forGoal =
+                successor.filter(its -> next.hasGained(its.pod(), move.from())).isPresent();
         boolean gained =
-                next.result() == Result.HOLD
-                        || successor.filter(pod -> next.hasGained(pod, move.from())).isPresent();
-        history = history.ended(gained);
-        metrics.ended(gained);
+                forGoal
+                        || successor
+                                .map(its -> next.isAtHome(its, move.from()))
+                                .orElse(next.result() == Result.HOLD);
+        end(gained);
         if (!gained) {
-            events.missed(policy, move, successor.flatMap(PodState::node).orElse("no node"));
+            events.missed(policy, move, node.orElse("no node"));
+        } else if (forGoal && next.result() == Result.HOLD) {
+            history = history.withoutMisses();
         }
         return Optional.empty();
+    }
+
+    private static Wait underWay(NextMove next, MoveStatus move, Wait lag, boolean back) {
+        Duration left =
+                Duration.between(
+                        next.now(), MoveHistory.time(move).plus(DefaultMoves.LONGEST_TURN));
+        if (back || left.isPositive()) {
+            String text = "%s moves from %s; %s".formatted(move.pod(), move.from(), lag.message());
+            return new Wait(
+                    MoveState.Moving,
+                    text,
+                    lag.again().or(() -> Optional.of(left).filter(_ -> !back)));
+        }
+        String command =
+                ShellCommand.of(
+                        "kubectl",
+                        "describe",
+                        "pod",
+                        "-n",
+                        next.policy().policy().namespace(),
+                        next.successor(move).map(its -> its.pod().name()).orElse(move.pod()));
+        return new Wait(
+                        MoveState.NeedsPerson,
+                        "%s was evicted from %s at %s, and is not back; %s. To see why: %s"
+                                .formatted(
+                                        move.pod(), move.from(), move.at(), lag.message(), command),
+                        lag.again())
+                .with(command);
+    }
+
+    private void end(boolean gained) {
+        history = history.ended(gained);
+        metrics.ended(gained);
+        denial = null;
     }
 
     private void cancel(DataPlacementPolicy policy) {
@@ -183,6 +259,13 @@ final class PolicyMoves {
         evictionUncertainUntil = next.now().plus(IN_DOUBT);
         try {
             Optional<String> refusal = api.evict(move.pod(), false);
+            if (refusal.filter(Evictions::isDenial).isPresent()) {
+                // The pod may be restarted all the same, so the move stays open.
+                evictionUncertainUntil = next.now().plus(AFTER_DENIAL);
+                denial = MoveProbes.refused(move.pod(), refusal.get());
+                notice = null;
+                return denial;
+            }
             if (refusal.isPresent()) {
                 cancel(policy);
                 return cacheRefusal(MoveProbes.refused(move.pod(), refusal.get()), next.now());
@@ -195,7 +278,10 @@ final class PolicyMoves {
                 .addKeyValue("pod", move.pod().key())
                 .addKeyValue("node", move.from())
                 .log(
-                        "evicted the pod, because the database survives more failures with it on another node");
+                        move.aim() == Move.Aim.GOAL
+                                ? "evicted the pod, because the database survives more failures with it on another node"
+                                : "evicted the pod, because another node has a copy of its volume");
+        notice = null;
         metrics.evicted();
         events.evicted(policy, move);
         return moving(open, IN_DOUBT);
@@ -215,59 +301,112 @@ final class PolicyMoves {
                     MoveState.OptedOut,
                     "the database or its namespace opts out with " + WellKnown.MOVE_BACK);
         }
-        Result result = next.result();
-        MoveHistory counted = past;
-        if (result == Result.HOLD || past.isBefore(policy.generation())) {
-            history = history.withoutMisses();
-            counted = past.withoutMisses();
-        }
-        if (result != Result.FAIL) {
-            // A report turns stale without an event.
-            return new Wait(
-                    MoveState.NothingToMove,
-                    "no goal is known to fail",
-                    Optional.of(MoveProbes.RETRY_DELAY)
-                            .filter(_ -> next.view().hasReports(policy.namespace())));
+        MoveHistory limits = past.isBefore(policy.generation()) ? forgive(past) : past;
+        if (!next.isNeeded()) {
+            return idle(next, Optional.empty());
         }
         Optional<Wait> lag = next.lag();
         if (lag.isPresent()) {
             return lag.get();
         }
-        MoveHistory limits = counted;
         Optional<Wait> held = Optional.empty();
         while (next.answer().orElse(null) instanceof Move move) {
             Optional<Wait> hold = next.hold(move, limits);
             if (hold.isEmpty()) {
-                return limits.limit(next.wanted(), next.now())
+                aim = Optional.of(move.aim());
+                return limits.limit(next.wanted(), move.aim(), next.now())
                         .or(() -> notInEffect(stored, policy))
                         .or(() -> next.tooEarly(move, nodes))
-                        .or(() -> turn(next, limits))
                         .map(MoveStep.class::cast)
-                        .orElseGet(() -> confirm(next, move, limits));
+                        .orElseGet(() ->
+                                next.isByDefault()
+                                        ? byDefault(next, move, limits)
+                                        : confirm(next, move, limits));
             }
-            held = held.or(() -> hold);
+            if (held.isEmpty()) {
+                held = hold;
+                aim = Optional.of(move.aim());
+            }
             next.passOver(move);
         }
-        return held.or(() -> next.answer().map(StayReason.class::cast).map(next::of))
-                .orElseGet(() ->
-                        new Wait(
-                                MoveState.NoGain,
-                                "no member makes the database safer on a node that is Ready"));
+        return idle(next, held.or(() -> next.answer().map(StayReason.class::cast).map(next::of)));
     }
 
-    /** Returns the wait of a move that nobody asked for, until it is its policy's turn. */
-    private Optional<Wait> turn(NextMove next, MoveHistory past) {
-        if (next.wish() == MoveWish.ASKED) {
-            return Optional.empty();
-        }
-        if (next.now().isBefore(knowsOthersAt) || next.view().awaitsFacts(next.policy())) {
-            return Optional.of(
+    private MoveHistory forgive(MoveHistory past) {
+        history = history.withoutMisses();
+        return past.withoutMisses();
+    }
+
+    /** Returns the wait while no member may move. */
+    private Wait idle(NextMove next, Optional<Wait> obstacle) {
+        if (next.result() == Result.FAIL) {
+            return obstacle.orElse(
                     new Wait(
-                            MoveState.WaitingForTurn,
-                            "Holdfast is still reading the databases",
-                            MoveProbes.RETRY_DELAY));
+                            MoveState.NoGain,
+                            "no member makes the database safer on a node that is Ready"));
         }
-        return defaults.turn(next, past);
+        if (next.result() == Result.HOLD
+                && obstacle.filter(wait -> wait.state() != MoveState.NeedsPerson).isEmpty()) {
+            history = history.withoutMisses();
+        }
+        // A report turns stale without an event.
+        return obstacle.orElse(
+                new Wait(
+                        MoveState.NothingToMove,
+                        "no goal is known to fail"
+                                + (next.isNeeded()
+                                        ? ", and no restart brings a remote member to a copy"
+                                        : ""),
+                        Optional.of(MoveProbes.RETRY_DELAY)
+                                .filter(_ ->
+                                        next.view()
+                                                .hasReports(next.policy().policy().namespace()))));
+    }
+
+    /**
+     * Announces a move that nobody asked for, and makes it when its time and its turn have come.
+     */
+    private MoveStep byDefault(NextMove next, Move move, MoveHistory past) {
+        Instant now = next.now();
+        if (now.isBefore(knowsOthersAt) || next.view().awaitsFacts(next.policy())) {
+            return new Wait(
+                    MoveState.WaitingForTurn,
+                    "Holdfast is still reading the databases",
+                    MoveProbes.RETRY_DELAY);
+        }
+        Duration ahead = defaults.times().of(MoveTimes.NOTICE);
+        Optional<MoveTimes.Earliest> earliest =
+                defaults.times().earliest(next.view(), next.policy().members(), now);
+        Optional<Wait> early =
+                earliest.flatMap(its ->
+                        MoveHistory.until(
+                                its.state(),
+                                move.pod().name() + " is to move, but " + its.why(),
+                                its.time(),
+                                now));
+        Duration untilNotice =
+                Duration.between(now, earliest.map(MoveTimes.Earliest::time).orElse(now))
+                        .minus(ahead);
+        if (untilNotice.isPositive()) {
+            return new Wait(early.orElseThrow().state(), early.get().message(), untilNotice);
+        }
+        Optional<MoveNotice> given =
+                Optional.ofNullable(notice).filter(its -> !its.hasExpired(now));
+        Optional<Wait> wait =
+                given.flatMap(its ->
+                        its.pending(ahead, now).or(() -> early).or(() -> defaults.turn(next)));
+        if (wait.isPresent()) {
+            return wait.get();
+        }
+        // Also before the notice, so that no move is announced that a budget would refuse.
+        MoveStep step = confirm(next, move, past);
+        if (step instanceof Evict(Move allowed, String _)
+                && given.filter(its -> its.isFor(allowed)).isEmpty()) {
+            notice = new MoveNotice(allowed.pod(), now);
+            events.announce(next.policy().policy(), allowed, notice::eventWritten);
+            return notice.pending(ahead, now).orElseThrow();
+        }
+        return step;
     }
 
     /**
@@ -320,6 +459,11 @@ final class PolicyMoves {
                                     move,
                                     other ->
                                             next.hold(other, past)
+                                                    .or(() ->
+                                                            past.limit(
+                                                                    next.wanted(),
+                                                                    other.aim(),
+                                                                    now))
                                                     .or(() -> next.tooEarly(other, nodes))
                                                     .isEmpty());
             return step instanceof Wait wait ? cacheRefusal(wait, now) : step;

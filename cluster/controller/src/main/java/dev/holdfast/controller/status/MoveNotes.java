@@ -1,9 +1,17 @@
 package dev.holdfast.controller.status;
 
+import dev.holdfast.move.Move;
+import dev.holdfast.move.Primaries;
+import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.MoveBackStatus;
 import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.policy.PolicyStatus.Condition.Status;
+import dev.holdfast.replica.PodLocality;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.whatif.RemotePods;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,8 +39,16 @@ public final class MoveNotes {
      *
      * @param moving whether a move is under way, or will be without anybody's help
      * @param reason in CamelCase
+     * @param planned what the move is for that Holdfast makes now, or will make by itself
+     * @param command with which a person can do what Holdfast does not
      */
-    public record Note(boolean moving, String reason, String message, MoveBackStatus history) {}
+    public record Note(
+            boolean moving,
+            String reason,
+            String message,
+            MoveBackStatus history,
+            Optional<Move.Aim> planned,
+            Optional<String> command) {}
 
     /** Leaves a note in place of the last. */
     public void put(String policy, Note note) {
@@ -49,6 +65,28 @@ public final class MoveNotes {
     /** The last note. */
     public Optional<Note> of(String policy) {
         return Optional.ofNullable(notes.get(policy));
+    }
+
+    /** Whether Holdfast will move a member of a policy by itself, to improve a failing goal. */
+    public boolean plansForGoal(String policy) {
+        return of(policy).flatMap(Note::planned).equals(Optional.of(Move.Aim.GOAL));
+    }
+
+    /**
+     * Whether a pod is remote against its user's wish, and is a primary or in a database for which
+     * Holdfast plans no move.
+     */
+    public boolean leavesRemote(ClusterView view, PodState pod) {
+        List<PolicyMembers> policies = view.policiesOf(pod);
+        return RemotePods.isRemote(view, pod)
+                && (PodLocality.of(view, pod) != DataLocality.Mode.Off
+                        || policies.stream().anyMatch(policy -> !policy.policy().generated()))
+                && (Primaries.isPrimary(view, pod)
+                        || policies.stream()
+                                .allMatch(policy ->
+                                        of(policy.policy().key())
+                                                .flatMap(Note::planned)
+                                                .isEmpty()));
     }
 
     /** A status with what it is to say of moves. Without a note, that stays as it stands. */

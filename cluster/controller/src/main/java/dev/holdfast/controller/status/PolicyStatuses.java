@@ -88,7 +88,8 @@ public final class PolicyStatuses extends Reconciler {
     private Instant lastRound = Instant.EPOCH;
 
     /** By the view of this round. */
-    private StatusAssessment assessment = new StatusAssessment(ClusterView.EMPTY, Instant.EPOCH);
+    private StatusAssessment assessment =
+            new StatusAssessment(ClusterView.EMPTY, new MoveNotes(), Instant.EPOCH);
 
     /** The statuses in the cluster. */
     interface Store {
@@ -258,7 +259,7 @@ public final class PolicyStatuses extends Reconciler {
         }
         // A view does not say when the cause changes for which a policy is pending.
         pending(view).forEach(this::enqueue);
-        assessment = new StatusAssessment(view, clock.instant());
+        assessment = new StatusAssessment(view, moves, clock.instant());
     }
 
     @Override

@@ -84,17 +84,23 @@ final class StatusAssessment {
 
     private final ClusterView view;
     private final PolicyReview review;
+    private final MoveNotes moves;
     private final Instant now;
 
     /** Whether a goal holds that rests on settings which were not read. */
     private final boolean trustsAssumptions;
 
-    StatusAssessment(ClusterView view, Instant now) {
-        this(view.at(now), new PolicyReview(view), now, false);
+    StatusAssessment(ClusterView view, MoveNotes moves, Instant now) {
+        this(view.at(now), new PolicyReview(view), moves, now, false);
     }
 
     private StatusAssessment(
-            ClusterView view, PolicyReview review, Instant now, boolean trustsAssumptions) {
+            ClusterView view,
+            PolicyReview review,
+            MoveNotes moves,
+            Instant now,
+            boolean trustsAssumptions) {
+        this.moves = moves;
         this.view = view;
         this.review = review;
         this.now = now;
@@ -108,7 +114,7 @@ final class StatusAssessment {
      */
     Optional<StatusAssessment> forAlerts(PolicyMembers members) {
         return UnreadObjects.concern(view, members)
-                ? Optional.of(new StatusAssessment(view, review, now, true))
+                ? Optional.of(new StatusAssessment(view, review, moves, now, true))
                 : Optional.empty();
     }
 
@@ -322,6 +328,10 @@ final class StatusAssessment {
             if (why.isPresent()) {
                 return ". %s is Ready, but counts as down: %s".formatted(name, why.get());
             }
+        }
+        if (down.isEmpty() && moves.plansForGoal(members.policy().key())) {
+            return ". All members run, and Holdfast will move one by itself; the condition %s says when"
+                    .formatted(MoveNotes.CONDITION);
         }
         Optional<String> command = MemberCommands.of(view, members, down, now);
         if (command.isPresent()) {

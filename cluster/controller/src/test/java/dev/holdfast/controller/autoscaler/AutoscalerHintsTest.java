@@ -147,6 +147,24 @@ final class AutoscalerHintsTest implements AutoscalerHints.Pods {
     }
 
     @Test
+    void aHintThatKeepsADriftedNodeIsReported() {
+        NodeState node = Objects.requireNonNull(view.node("n-b"));
+        Map<String, String> labels = new HashMap<>(node.labels());
+        labels.put("karpenter.sh/nodepool", "default");
+        apply(new Change.NodePut(NodeState.ready("n-b", labels)));
+        withOneDown();
+        assertThat(marks.keptNodes()).isEmpty();
+
+        drifted.add("n-b");
+        run(120);
+        assertThat(marks.keptNodes()).isEqualTo(Map.of("db/db-1", "n-b"));
+
+        ready("db-0", true);
+        run(10);
+        assertThat(marks.keptNodes()).isEmpty();
+    }
+
+    @Test
     void aMemberIsMarkedWhileItsNodeIsTheLastOfItsZone() {
         apply(Scene.policyOf("Enforce", THREE + "\n    survive: [{lose: {zone: 1}}]"));
         apply(new Change.NodeGone("spare-c"));

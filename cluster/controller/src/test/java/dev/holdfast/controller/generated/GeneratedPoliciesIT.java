@@ -359,6 +359,16 @@ final class GeneratedPoliciesIT extends GeneratingLeader {
         assertThat(registry.find("holdfast.generated.left.out").gauges()).isEmpty();
     }
 
+    @Test
+    void aSinglePodGetsNoWarning() {
+        cluster.owner("db", 1, SmallCluster.DB).db("db-0");
+        lead();
+
+        assertThat(task.leavesOut(cluster.pod("db-0"))).isTrue();
+        assertThat(server.events)
+                .noneMatch(event -> event.path("reason").asString().equals("PolicyNotGenerated"));
+    }
+
     private void annotateStatefulSet(Map<String, String> annotations) {
         cluster.put(
                 new Change.StatefulSetPut(

@@ -61,13 +61,13 @@ class MovesBackTest {
         assertThat(story.evictions).isEmpty();
         assertThat(story.note().message())
                 .isEqualTo(
-                        "db-0 moves to a1, a2 when those nodes have been stable for 5m; the move waits until 2026-01-02T03:25:00Z");
+                        "db-1 moves to a1, a2 when those nodes have been stable for 5m; the move waits until 2026-01-02T03:25:00Z");
 
         story.run(60);
         assertThat(story.holds()).isTrue();
         assertThat(reason()).isEqualTo("NothingToMove");
         assertThat(story.events)
-                .containsExactly("Evicted db-0 from b1. On a1, a2 it makes the database safer");
+                .containsExactly("Evicted db-1 from b1. On a1, a2 it makes the database safer");
         assertThat(List.of(counted("evicted"), counted("gained"), counted("missed")))
                 .containsExactly(1.0, 1.0, 0.0);
     }
@@ -174,7 +174,7 @@ class MovesBackTest {
                         story.put(new Change.PodPut(pod.with(fields -> fields.readySince = 1))));
         story.schedules = false;
         story.run(HOUR);
-        assertThat(story.note().message()).isEqualTo("db-0 moves from b1; db-0 has no node");
+        assertThat(story.note().message()).isEqualTo("db-5 moves from c1; db-5 has no node");
 
         story.schedules = true;
         story.run(590);
@@ -254,7 +254,7 @@ class MovesBackTest {
                 .containsExactly(5L, 20L, 50L);
         assertThat(reason()).isEqualTo("GaveUp");
         assertThat(story.events)
-                .contains("missed: db-0 was evicted from b1 and runs on b1, which is no better");
+                .contains("missed: db-1 was evicted from b2 and runs on b1, which is no better");
 
         story.scheduler = List::getFirst;
         story.policy(ON + ", maxWait: 9m", THREE);
@@ -289,13 +289,13 @@ class MovesBackTest {
         story.budget = _ -> Optional.of("Cannot evict pod");
         story.run(HOUR);
         assertThat(story.note().message())
-                .isEqualTo("db-0 may not be evicted now: Cannot evict pod");
+                .isEqualTo("db-1 may not be evicted now: Cannot evict pod");
         assertThat(story.note().history().moves()).isEmpty();
         assertThat(story.registry.get("holdfast.moves.blocked").gauge().value()).isEqualTo(1);
 
-        story.budget = pod -> Optional.of("no").filter(_ -> pod.name().equals("db-0"));
+        story.budget = pod -> Optional.of("no").filter(_ -> pod.name().equals("db-1"));
         story.run(60);
-        assertThat(story.evictions).extracting(Eviction::pod).containsExactly("db-1");
+        assertThat(story.evictions).extracting(Eviction::pod).containsExactly("db-0");
     }
 
     @Test

@@ -3,10 +3,14 @@ package dev.holdfast.controller.move;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.controller.LeaderTask.Changed;
+import dev.holdfast.controller.event.MoveEventWriter;
 import dev.holdfast.controller.status.MoveNotes;
 import dev.holdfast.controller.status.MoveNotes.Note;
 import dev.holdfast.placement.NodeFilter;
 import dev.holdfast.placement.Placement;
+import dev.holdfast.placement.PlacementDecision;
+import dev.holdfast.policy.Amount;
+import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.GeneratedState;
 import dev.holdfast.policy.MoveBackStatus;
 import dev.holdfast.policy.PolicyStatus;
@@ -20,6 +24,7 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.Copies;
+import dev.holdfast.view.Copy;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
@@ -57,6 +62,9 @@ final class Story implements MoveApi {
     final List<String> events = new ArrayList<>();
     final List<Eviction> evictions = new ArrayList<>();
 
+    /** The Events about pods, with their times. */
+    final List<PodEvent> podEvents = new ArrayList<>();
+
     /** Nodes that pods of other namespaces fill. */
     final Set<String> full = new HashSet<>();
 
@@ -75,7 +83,18 @@ final class Story implements MoveApi {
     boolean writesStatus = true;
     boolean schedules = true;
     boolean losesReply;
+    boolean writesEvents = true;
+
+    /** A webhook denies each real eviction, as Strimzi's Drain Cleaner does. */
+    boolean denies;
+
+    /** Counts for the next leader. */
+    Optional<MoveWindow> window = Optional.empty();
+
     Function<PodState, Optional<String>> budget = _ -> Optional.empty();
+
+    /** Whether {@link #scheduler} gets the nodes with the best scores first. */
+    boolean followsScores;
 
     /** Chooses among the nodes that the policy allows. */
     Function<List<String>, String> scheduler = List::getFirst;
@@ -92,6 +111,8 @@ final class Story implements MoveApi {
 
     record Eviction(String pod, long second) {}
 
+    record PodEvent(MoveEventWriter.Kind kind, String pod, long second) {}
+
     Story(String... nodes) {
         for (String name : nodes) {
             put(new Change.NodePut(healthy(name)));
@@ -103,12 +124,24 @@ final class Story implements MoveApi {
                 this,
                 PresetResources.NONE,
                 notes,
-                (_, _, missed, note) -> events.add((missed ? "missed: " : "") + note),
+                new MoveTimes(window, 1),
+                this::write,
                 registry,
                 () -> schedulers,
                 () -> true,
                 () -> seconds * 1_000_000_000,
                 this::now);
+    }
+
+    private boolean write(MoveEventWriter.Event event) {
+        if (writesEvents && event.podUid().isPresent()) {
+            podEvents.add(new PodEvent(event.kind(), event.name(), seconds));
+        } else if (writesEvents) {
+            events.add(
+                    (event.kind() == MoveEventWriter.Kind.MoveMissed ? "missed: " : "")
+                            + event.note());
+        }
+        return writesEvents;
     }
 
     /** Another process leads, which knows nothing but the status. */
@@ -193,6 +226,25 @@ final class Story implements MoveApi {
         put(new Change.PodPut(pod.runningOn(node)));
     }
 
+    /** Gives a member's volume current copies on these nodes, and on no others. */
+    void copies(String member, List<String> nodes) {
+        List<Copy> copies = nodes.stream().map(node -> new Copy(node, Copy.State.Current)).toList();
+        put(
+                new Change.VolumePut(
+                        requireNonNull(view.volume(member))
+                                .withCopies(
+                                        new Copies.Listed(
+                                                copies,
+                                                copies.size(),
+                                                Amount.Word.One,
+                                                "storage"))));
+    }
+
+    /** Gives the namespace the locality label. */
+    void prefersCopies() {
+        put(new Change.LocalityPut("db", Optional.of(DataLocality.Mode.Preferred)));
+    }
+
     /** Members db-0, db-1 and so on. */
     void members(List<String> nodes) {
         IntStream.range(0, nodes.size()).forEach(i -> member("db-" + i, "one", nodes.get(i)));
@@ -239,7 +291,7 @@ final class Story implements MoveApi {
         change(prefix, node -> healthy(node.name()));
     }
 
-    private void remake(PodState pod) {
+    void remake(PodState pod) {
         put(
                 new Change.PodPut(
                         pod.madeAnew()
@@ -308,11 +360,15 @@ final class Story implements MoveApi {
                             .mapToInt(node -> view.nodeId(node.name()))
                             .toArray();
             byte[] verdicts = new byte[offered.length];
-            Placement.decide(view, pod, now()).objections().verdicts(offered, verdicts);
+            PlacementDecision decision = Placement.decide(view, pod, now());
+            decision.objections().verdicts(offered, verdicts);
             List<String> allowed =
                     IntStream.range(0, offered.length)
                             .filter(i -> verdicts[i] == NodeFilter.ALLOWED)
-                            .mapToObj(i -> requireNonNull(view.node(offered[i])).name())
+                            .mapToObj(i -> offered[i])
+                            .sorted((one, other) ->
+                                    followsScores ? decision.scorer().compare(other, one) : 0)
+                            .map(id -> requireNonNull(view.node(id)).name())
                             .toList();
             if (!allowed.isEmpty()) {
                 put(
@@ -382,6 +438,10 @@ final class Story implements MoveApi {
         if (refusal.isEmpty() && !dryRun) {
             beforeEviction.accept(pod);
             evictions.add(new Eviction(pod.name(), seconds));
+            if (denies) {
+                return Optional.of(
+                        "admission webhook \"cleaner.example.org\" denied the request: the operator rolls it");
+            }
             remake(pod);
             if (losesReply) {
                 throw new KubernetesClientException("timeout");

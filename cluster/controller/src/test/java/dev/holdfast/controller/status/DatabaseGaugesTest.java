@@ -56,7 +56,7 @@ final class DatabaseGaugesTest extends StatusScene {
         assertThat(statesOf(withUnready(SAFE, "db-0"))).containsExactly("at_risk");
         assertThat(statesOf(withUnready(last, "db-1"))).containsExactly("at_risk", "unavailable");
         assertThat(statesOf(SAFE)).isEmpty();
-        assertThat(Scrape.of(gauges)).hasSize(8);
+        assertThat(Scrape.of(gauges)).hasSize(9);
     }
 
     @Test
@@ -73,7 +73,19 @@ final class DatabaseGaugesTest extends StatusScene {
                 .singleElement()
                 .asString()
                 .contains("enforcement=\"Enforce\",generated=\"true\"");
-        assertThat(Scrape.of(gauges)).hasSize(8);
+        assertThat(Scrape.of(gauges)).hasSize(9);
+    }
+
+    @Test
+    void aGuessIsToldFromOtherUnknownsAndHidesNoRisk() {
+        ClusterView guessed =
+                SAFE.apply(
+                        Scene.policyOf(
+                                "Warn",
+                                "replication: {factor: 3}\n    volume: {copies: 0}\n    survive: [{lose: {zone: 1}}]\n    uncertain: {as: BestCase, because: queues differ}"));
+
+        assertThat(statesOf(guessed)).containsExactly("guessed", "unknown");
+        assertThat(statesOf(withUnready(guessed, "db-0"))).containsExactly("at_risk");
     }
 
     @Test

@@ -29,7 +29,16 @@ class MoveNotesTest extends StatusScene {
     private ClusterView leadWithANote() {
         ClusterView view = plain.apply(Scene.policy("Enforce\n  moveBack: {}", "Off"));
         lead(view);
-        statuses.moves().put("db/db", new MoveNotes.Note(true, "Moving", "db-0 moves", ONE));
+        statuses.moves()
+                .put(
+                        "db/db",
+                        new MoveNotes.Note(
+                                true,
+                                "Moving",
+                                "db-0 moves",
+                                ONE,
+                                Optional.empty(),
+                                Optional.empty()));
         assertThat(stored()).isEmpty();
         seconds.addAndGet(5);
         statuses.lead(view);

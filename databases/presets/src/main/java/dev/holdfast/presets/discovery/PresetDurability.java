@@ -51,6 +51,7 @@ record PresetDurability(Preset preset, PodState pod, ExpressionNames member) {
                         .or(() -> preset.promotion().map(Preset.Promotes::primary))
                         .filter(this::isTrue)
                         .isPresent(),
+                writes.likelyPrimary().filter(this::isTrue).isPresent(),
                 Set.copyOf(writes.ignoredRoles()),
                 query(queriedBy),
                 hasLeader(writes) || queriedBy.filter(ReportState::hasLeader).isPresent(),
@@ -137,6 +138,7 @@ record PresetDurability(Preset preset, PodState pod, ExpressionNames member) {
                 none.fixedCopies(),
                 none.writes(),
                 none.primary(),
+                none.likelyPrimary(),
                 none.rolesWithoutWrites(),
                 query(Optional.of(reporter)),
                 ReportState.hasLeader(reporter),
@@ -155,9 +157,12 @@ record PresetDurability(Preset preset, PodState pod, ExpressionNames member) {
         if (writes.independent().filter(this::isTrue).isPresent()) {
             return Durability.Writes.INDEPENDENT;
         }
-        return writes.asynchronous().map(this::isFalse).orElse(true)
-                ? Durability.Writes.BY_QUORUM
-                : Durability.Writes.ASYNCHRONOUS;
+        if (!writes.asynchronous().map(this::isFalse).orElse(true)) {
+            return Durability.Writes.ASYNCHRONOUS;
+        }
+        return writes.synchronous().filter(this::isTrue).isPresent()
+                ? Durability.Writes.BY_RUNNING_COPIES
+                : Durability.Writes.BY_QUORUM;
     }
 
     private static Query query(Optional<String> reporter) {

@@ -1,16 +1,21 @@
 package dev.holdfast.presets.facts;
 
 import dev.holdfast.fit.Successor;
+import dev.holdfast.move.Primaries;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.Printable;
 import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.replica.HostData;
+import dev.holdfast.status.UnreadObjects;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.AutoscalerHint;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.Durability;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.pod.HostPathVolume;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -18,15 +23,19 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the reasons not to restart a pod that only a person can weigh. {@code holdfast move
- * --to-copies} warns of them, and with {@code --unattended} it skips the pod. So does the leader
- * when it moves a member although nobody asked for that.
+ * The one list of reasons against a restart that nobody watches. The leader obeys it for each move,
+ * and so does {@code holdfast move --to-copies --unattended}. Without that option, the command only
+ * warns.
  *
+ * @param view with the policies of the databases, whether they are stored or assumed
  * @param unready the pods that are not Ready after an earlier restart of this kind
  * @param namesOthers whether the reader may learn the names of pods in other namespaces
  */
 public record RestartCautions(
         ClusterView view, PresetResources resources, List<PodState> unready, boolean namesOthers) {
+    /** For so long a pod that stays unready after a restart closes its node. */
+    public static final Duration CLOSED = Duration.ofDays(1);
+
     private static final WorkloadAnnotation OPT_OUT =
             new WorkloadAnnotation(WellKnown.MOVE_TO_COPIES);
 
@@ -36,10 +45,17 @@ public record RestartCautions(
      * @param mayGoTo tests whether its next pod may get the node of a name
      */
     public List<String> of(PodState planned, Predicate<String> mayGoTo) {
-        PodState pod =
-                Optional.ofNullable(view.pod(planned.namespace(), planned.name())).orElse(planned);
+        PodState pod = current(planned);
+        return Stream.of(optOut(pod).stream(), ofAsked(pod, mayGoTo).stream(), unreadOptOuts(pod))
+                .flatMap(clauses -> clauses)
+                .toList();
+    }
+
+    /** Returns the reasons that also hold where somebody has asked for moves. */
+    public List<String> ofAsked(PodState planned, Predicate<String> mayGoTo) {
+        PodState pod = current(planned);
         return Stream.of(
-                        optOut(pod).stream(),
+                        primary(pod).stream(),
                         hints(pod),
                         Durability.of(view, pod)
                                 .afterRestart()
@@ -47,9 +63,37 @@ public record RestartCautions(
                                 .stream(),
                         needsOfNode(view, pod).stream(),
                         pendingUpdate(view, pod).stream(),
+                        UnreadObjects.against(view, List.of(pod)).stream()
+                                .map(unread ->
+                                        "it is unknown whether its database can spare it: "
+                                                + unread.object().text()),
                         doubtfulNodes(pod, mayGoTo))
                 .flatMap(clauses -> clauses)
                 .toList();
+    }
+
+    private PodState current(PodState planned) {
+        return Optional.ofNullable(view.pod(planned.namespace(), planned.name())).orElse(planned);
+    }
+
+    /** A policy's moveBack is no such permission, because it may be a copy of a generated one. */
+    private Optional<String> primary(PodState pod) {
+        return MoveWish.of(view, resources, pod.namespace(), List.of(pod)) == MoveWish.ASKED
+                ? Optional.empty()
+                : Primaries.doubtAbout(view, pod);
+    }
+
+    private Stream<String> unreadOptOuts(PodState pod) {
+        return Stream.concat(
+                Stream.of("its Deployment was not read, and may opt out")
+                        .filter(_ ->
+                                pod.deployment().isPresent()
+                                        && Workload.deployment(resources, pod).isEmpty()),
+                view.policiesOf(pod).stream()
+                        .flatMap(policy -> policy.policy().generatedState().stream())
+                        .flatMap(state -> state.unread().stream())
+                        .filter(resource -> resource.contains("."))
+                        .map("Holdfast may not read %s, which may opt out"::formatted));
     }
 
     /** Whoever wrote the key wanted no restart, so a misspelt value and a label count, too. */
@@ -112,6 +156,11 @@ public record RestartCautions(
      */
     private Stream<String> doubtfulNodes(PodState pod, Predicate<String> mayGoTo) {
         return unready.stream()
+                .filter(other ->
+                        other.created() == 0
+                                || Instant.ofEpochSecond(other.created())
+                                        .plus(CLOSED)
+                                        .isAfter(view.time()))
                 .filter(other -> other.node().filter(mayGoTo).isPresent())
                 .map(other ->
                         "it may start on %s, where %s is not Ready after an earlier restart; repair that pod, or cordon the node"

@@ -321,6 +321,9 @@ public record Preset(
      * @param fixedCopies all data has as many copies as the roles say; absent: unless the pod has a
      *     role with {@code by: Any}
      * @param primary the pod takes the writes; absent: as in {@link Promotes#primary}
+     * @param likelyPrimary clients probably write to the pod; this only keeps it from unattended
+     *     restarts
+     * @param synchronous a write waits for the copies that run, although a role's quorum is one
      * @param asynchronous a write waits for no other member, whatever the roles' quorums say
      * @param independent each member collects its own data
      * @param ignoredRoles the roles whose quorums say nothing about writes
@@ -328,12 +331,16 @@ public record Preset(
     public record Writes(
             Optional<Expression> fixedCopies,
             Optional<Expression> primary,
+            Optional<Expression> likelyPrimary,
+            Optional<Expression> synchronous,
             Optional<Expression> asynchronous,
             Optional<Expression> independent,
             List<String> ignoredRoles) {
         /** The roles tell everything. */
         public static final Writes BY_ROLES =
                 new Writes(
+                        Optional.empty(),
+                        Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
@@ -346,7 +353,13 @@ public record Preset(
 
         /** Returns all conditions. */
         public Stream<Expression> conditions() {
-            return Stream.of(fixedCopies, primary, asynchronous, independent)
+            return Stream.of(
+                            fixedCopies,
+                            primary,
+                            likelyPrimary,
+                            synchronous,
+                            asynchronous,
+                            independent)
                     .flatMap(Optional::stream);
         }
     }

@@ -34,6 +34,7 @@ public record PresetFacts(String roles, Durability.Writes writes, Leader leader)
                 Optional.empty(),
                 writes,
                 primary && leader == Leader.LABELLED,
+                /* likelyPrimary= */ false,
                 Set.of(),
                 Durability.Query.POSSIBLE,
                 leader != Leader.NOTHING,

@@ -9,7 +9,6 @@ import dev.holdfast.policy.Role;
 import dev.holdfast.replica.ExpectedMembers;
 import dev.holdfast.replica.ReportedGroup;
 import dev.holdfast.replica.RoleHealth;
-import dev.holdfast.report.Member;
 import dev.holdfast.status.RoleGroups;
 import dev.holdfast.status.Survival;
 import dev.holdfast.status.Survival.GoalReport;
@@ -94,9 +93,7 @@ record AdviceTrial(
         @Nullable ApiPromotion how =
                 view.facts(pod.namespace()).needs().promotions().get(policy.policy().key());
         return (how != null && how.primaries().contains(pod.name()))
-                || view.reportsOf(pod).stream()
-                        .flatMap(report -> Stream.ofNullable(report.member(pod.name())))
-                        .anyMatch(Member::leads)
+                || Primaries.isNamed(view, pod)
                 || Primaries.isLabelled(pod);
     }
 

@@ -33,6 +33,7 @@ public record LocalityAdvice(List<Restart> restarts, int untried, int others) {
                 all.pods().stream().filter(one -> one.place().isAway()).toList();
         List<Restart> restarts =
                 away.stream()
+                        .filter(one -> !one.primary())
                         .flatMap(one ->
                                 one
                                         .home()

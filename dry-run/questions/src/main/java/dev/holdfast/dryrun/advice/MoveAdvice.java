@@ -10,6 +10,7 @@ import dev.holdfast.eviction.members.Rebuild;
 import dev.holdfast.eviction.members.Recreation;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.move.Moves;
+import dev.holdfast.move.Primaries;
 import dev.holdfast.move.check.MoveCheck;
 import dev.holdfast.move.check.MoveDecision;
 import dev.holdfast.reason.HoldfastCommand;
@@ -55,6 +56,9 @@ final class MoveAdvice {
                     closed.get(),
                     "%s takes no copy now, so the new volume would be on another node. First %s, and check again."
                             .formatted(step.to(), closed.get().action()));
+        }
+        if (Primaries.isPrimary(before.view(), pod) && pod.ready()) {
+            return step.but("It is the primary. First hand that role to another member.");
         }
         // Without an enforced policy, the step itself says how: by the database's manual.
         boolean saysWhyNot = !replacesWithEmptyMember || before.policy().isEnforced();
@@ -120,6 +124,12 @@ final class MoveAdvice {
                 .map(first -> "First %s.".formatted(first.action()))
                 .ifPresent(cautions::add);
         ofClosedNodes(go, view).ifPresent(cautions::add);
+        if (!go.deletesData()
+                && view.policiesOf(pod).stream()
+                        .anyMatch(policy -> policy.policy().spec().moveBack().isPresent())) {
+            cautions.add(
+                    "Its policy has moveBack, so first see in holdfast status whether Holdfast will move it.");
+        }
         AdviceStep done = step.by(HoldfastCommand.move(pod.namespace(), pod.name()));
         return cautions.isEmpty() ? done : done.but(String.join(" ", cautions));
     }

@@ -4,13 +4,14 @@ import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.eviction.members.Eviction;
 import dev.holdfast.eviction.members.PodAction;
 import dev.holdfast.eviction.volume.VolumeRepair;
+import dev.holdfast.move.Primaries;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.vendor.all.StorageOperators;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.ShellCommand;
 import dev.holdfast.replica.CopyPlaces;
 import dev.holdfast.replica.DataVolume;
-import dev.holdfast.replica.FollowingCopy;
 import dev.holdfast.status.DataDistance;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
@@ -74,6 +75,8 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
      * @param nodeIsDown whether its node is not Ready
      * @param beforeCopy by claim, what must be done before its node takes a copy, as a clause
      * @param toCopy the commands that bring copies of its volumes to its node
+     * @param primary whether it is away from its data, and takes the writes of a database with
+     *     several pods
      * @param way how it could get to its data; present if it is away from it, and was examined
      */
     public record OfPod(
@@ -84,6 +87,7 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
             boolean nodeIsDown,
             Map<String, String> beforeCopy,
             List<String> toCopy,
+            boolean primary,
             Optional<WayHome> way) {
         /** A copy that is being made. */
         public record Rebuild(String claim, String node) {}
@@ -146,20 +150,27 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
                     && !pod.finished()
                     && !pod.terminating()
                     && shown.test(pod.key())) {
+                Place place = place(view, pod);
                 rest.add(
                         new OfPod(
                                 pod,
-                                place(view, pod),
+                                place,
                                 volumes,
                                 VolumeRepair.hasFaulted(view, pod),
                                 nodeIsDown(view, pod),
                                 beforeCopy(view, pod, volumes),
-                                toCopy(view, pod, volumes),
+                                StorageOperators.commandsToFollow(view, pod),
+                                place.isAway() && isPrimary(view, judged, pod),
                                 Optional.empty()));
             }
         });
+        Comparator<OfPod> restartOrder =
+                Comparator.comparing(OfPod::primary)
+                        .thenComparing(OfPod::pod, Primaries.restartOrder(_ -> false));
         rest.sort(
                 Comparator.comparing((OfPod one) -> one.place.isAway() ? Place.remote : one.place)
+                        .thenComparing((one, other) ->
+                                one.place.isAway() ? restartOrder.compare(one, other) : 0)
                         .thenComparing(one -> one.pod.key()));
         List<OfPod> all =
                 takeRestarts(
@@ -211,6 +222,7 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
                                     one.nodeIsDown,
                                     one.beforeCopy,
                                     one.toCopy,
+                                    one.primary,
                                     Optional.of(way));
                     if (way instanceof WayHome.Restart restart && restarts.test(one.pod)) {
                         after = after.apply(new Change.PodPut(one.pod.runningOn(restart.node())));
@@ -223,6 +235,19 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
             }
         }
         return taken;
+    }
+
+    /** Recognizing the databases takes long, so it is not done for single pods. */
+    private static boolean isPrimary(ClusterView view, Supplier<Databases> judged, PodState pod) {
+        if (view.siblings(pod).isEmpty()
+                && view.policiesOf(pod).isEmpty()
+                && !Primaries.isLabelled(pod)) {
+            return false;
+        }
+        ClusterView databases = judged.get().view();
+        return Optional.ofNullable(databases.pod(pod.namespace(), pod.name()))
+                .filter(member -> Primaries.isPrimary(databases, member))
+                .isPresent();
     }
 
     private static boolean isReplicated(DataVolume data) {
@@ -253,18 +278,6 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
             }
         }
         return Map.copyOf(steps);
-    }
-
-    private static List<String> toCopy(ClusterView view, PodState pod, List<DataVolume> volumes) {
-        return volumes.stream()
-                .filter(data ->
-                        data.attracts()
-                                && data.copies() instanceof Copies.Listed listed
-                                && pod.node()
-                                        .filter(node -> listed.serving().noneMatch(node::equals))
-                                        .isPresent())
-                .flatMap(data -> FollowingCopy.commandToFollow(view, data, 0).stream())
-                .toList();
     }
 
     private static boolean nodeIsDown(ClusterView view, PodState pod) {

@@ -36,7 +36,7 @@ public record LocalityJson(
     record Help(String kind, String node, String text) {
         static Help of(Locality.OfPod one, WayHome way) {
             String text = LocalityText.help(one);
-            if (way instanceof WayHome.Restart(String to, boolean needsLabel)) {
+            if (way instanceof WayHome.Restart(String to, boolean needsLabel) && !one.primary()) {
                 return new Help(needsLabel ? "LabelAndRestart" : "Restart", to, text);
             }
             return one.awaited()

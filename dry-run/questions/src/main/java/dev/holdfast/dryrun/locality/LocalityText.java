@@ -130,7 +130,7 @@ public final class LocalityText {
                 && one.beforeCopy().isEmpty()
                 && one.way()
                         .filter(way ->
-                                !(way instanceof WayHome.Restart)
+                                (one.primary() || !(way instanceof WayHome.Restart))
                                         && way != WayHome.Stays.NOT_ASKED
                                         && way != WayHome.Stays.OFF)
                         .isPresent();
@@ -141,6 +141,7 @@ public final class LocalityText {
         List<ToDo> steps = new ArrayList<>();
         List<String> namespaces =
                 answer.pods().stream()
+                        .filter(one -> !one.primary())
                         // A restart may help a pod that was not examined, too.
                         .filter(one ->
                                 one.way()
@@ -264,6 +265,9 @@ public final class LocalityText {
             case remote, zone ->
                     switch (one.way().orElse(null)) {
                         case null -> "not tried; ask about one namespace";
+                        case WayHome.Restart _ when one.primary() ->
+                                addCopy(one)
+                                        + ". It is the primary, so a restart causes a failover";
                         case WayHome.Restart(String node, boolean needsLabel) ->
                                 (needsLabel
                                                 ? "the label "

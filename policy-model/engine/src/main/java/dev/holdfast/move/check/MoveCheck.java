@@ -10,6 +10,7 @@ import dev.holdfast.eviction.members.Recreation;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.move.MoveAnswer;
 import dev.holdfast.move.Moves;
+import dev.holdfast.move.Primaries;
 import dev.holdfast.move.StayReason;
 import dev.holdfast.move.check.MoveDecision.Aim;
 import dev.holdfast.move.check.MoveDecision.Cause;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,10 +81,15 @@ public final class MoveCheck {
     /** Returns the move to advise next, as {@link #ifOthersAreFilled} decides. */
     public Optional<Go> next(PolicyMembers policy) {
         Moves moves = moves(view, policy);
+        Set<String> primaries =
+                policy.members().stream()
+                        .filter(pod -> Primaries.isPrimary(view, pod))
+                        .map(PodState::name)
+                        .collect(Collectors.toSet());
         return moves.members().stream()
                 .filter(pod -> Rebuild.waitsForLostDisk(view, pod))
                 .findFirst()
-                .or(() -> moves.next().map(MoveAnswer::pod))
+                .or(() -> moves.next(primaries).map(MoveAnswer::pod))
                 .flatMap(pod ->
                         ifOthersAreFilled(pod) instanceof Go go && go.way() != Way.WAIT
                                 ? Optional.of(go)

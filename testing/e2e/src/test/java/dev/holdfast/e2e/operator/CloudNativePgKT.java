@@ -8,6 +8,8 @@ import dev.holdfast.e2e.fixture.Terminal;
 import dev.holdfast.harness.CloudNativePg;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
+import dev.holdfast.harness.Namespaced;
+import dev.holdfast.harness.longhorn.SimulatedLonghorn;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,6 +52,7 @@ class CloudNativePgKT {
 
     private final Installed holdfast;
     private final Database database;
+    private final SimulatedLonghorn longhorn;
 
     CloudNativePgKT(Cluster cluster) {
         this.cluster = cluster;
@@ -58,8 +61,9 @@ class CloudNativePgKT {
                 .flatMap(zone -> cluster.addNodes(zone, 1).stream())
                 .forEach(node -> cluster.apply(FILLER.formatted(node)));
         cluster.addZonalDisks("disk", Duration.ZERO);
+        this.longhorn = cluster.addLonghorn("replicated", 3);
         CloudNativePg.forCluster(cluster).startBesideSimulatedPods();
-        this.holdfast = Installed.singleInstance(cluster);
+        this.holdfast = Installed.singleInstance(cluster, "-Dholdfast.test.haste=300");
         this.database = Database.create(cluster, NAMESPACE, SPEC + SYNCHRONOUS);
     }
 
@@ -180,6 +184,55 @@ class CloudNativePgKT {
 
         holdfast.awaitAll(NAMESPACE, List::isEmpty, "the policy is gone");
         assertThat(cluster.in(NAMESPACE).awaitPods(List::isEmpty, "the pods are gone")).isEmpty();
+    }
+
+    @Test
+    @Order(7)
+    void aRemoteStandbyReturnsToACopyAfterANoticeAndThePrimaryStays() {
+        List.of("b", "c").forEach(zone -> cluster.addNodes(zone, 1));
+
+        Database wiki;
+        String standby;
+        String primary;
+        try (var webhook = new DenyingWebhook(cluster, "wiki")) {
+            wiki =
+                    Database.create(
+                            cluster,
+                            "wiki",
+                            SPEC.replace("storageClass: disk", "storageClass: replicated"));
+            wiki.awaitHealthy(3);
+            primary = wiki.primary().getMetadata().getUid();
+            standby = wiki.standbys().getFirst().getMetadata().getName();
+            List<String> copies = longhorn.withLastWrite("wiki", standby);
+            copies.forEach(node -> cluster.kubectl("cordon", node).orThrow());
+            cluster.in("wiki").deletePod(standby);
+            cluster.in("wiki")
+                    .awaitPod(
+                            standby,
+                            pod ->
+                                    Namespaced.serves(pod)
+                                            && !copies.contains(pod.getSpec().getNodeName()),
+                            "is remote");
+            copies.forEach(node -> cluster.kubectl("uncordon", node).orThrow());
+            cluster.kubectl("label", "namespace", "wiki", "holdfast.dev/locality=Preferred")
+                    .orThrow();
+
+            assertThat(holdfast.awaitStatus("wiki", "the operator rolls the pod").toString())
+                    .contains("EvictionRefused");
+            assertThat(webhook.dryRuns()).containsOnly(true);
+        }
+
+        cluster.in("wiki").awaitMessage(standby, "Holdfast will evict " + standby);
+        cluster.in("wiki")
+                .awaitPod(
+                        standby,
+                        pod ->
+                                longhorn.withLastWrite("wiki", standby)
+                                        .contains(pod.getSpec().getNodeName()),
+                        "is local");
+        wiki.awaitHealthy(3);
+        assertThat(wiki.primary().getMetadata().getUid()).isEqualTo(primary);
+        assertThat(wiki.zones()).containsExactlyInAnyOrder("a", "b", "c");
     }
 
     private void awaitPolicy(int factor) {

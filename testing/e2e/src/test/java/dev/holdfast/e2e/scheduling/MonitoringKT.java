@@ -41,6 +41,8 @@ class MonitoringKT {
                     "holdfast_reports_fresh",
                     "holdfast_locality_pods",
                     "holdfast_locality_required_remote_pods",
+                    "holdfast_locality_left_remote_pods",
+                    "holdfast_autoscaler_kept_nodes",
                     "holdfast_scheduler_mismatch",
                     "holdfast_scheduler_probe_age_seconds",
                     "holdfast_tls_client_certificate_expiry_seconds",
