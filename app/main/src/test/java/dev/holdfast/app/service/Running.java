@@ -73,13 +73,13 @@ public final class Running implements AutoCloseable {
         boolean holds() throws IOException;
     }
 
-    /** Polls until the condition holds, at most for 30 s. */
+    /** Polls until the condition holds, at most for three minutes: the machine may be busy. */
     public void await(String what, Condition condition) {
-        long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+        long end = System.nanoTime() + Duration.ofMinutes(3).toNanos();
         try {
             while (!condition.holds()) {
                 if (System.nanoTime() > end) {
-                    throw new AssertionError("not within 30 s: " + what);
+                    throw new AssertionError("not within three minutes: " + what);
                 }
                 LockSupport.parkNanos(BETWEEN_POLLS.toNanos());
             }

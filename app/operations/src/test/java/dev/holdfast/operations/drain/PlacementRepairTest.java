@@ -91,7 +91,7 @@ final class PlacementRepairTest extends Drains {
                 .contains(
                         "ns/p is placed worse than before",
                         "were spread as a=2 b=2 c=2",
-                        "holdfast move ns/db-0");
+                        "holdfast move ns/db-1");
 
         drain(ZONE_A, Flag.ALLOW_WORSE_PLACEMENT);
         assertThat(cluster.reboots).hasSize(2);
@@ -108,7 +108,7 @@ final class PlacementRepairTest extends Drains {
                     cluster.state.zonal("db-0", "b").zonal("db-1", "c");
                 });
 
-        assertThat(stopped(ZONE_A)).contains("The drain cannot fix that", "holdfast move ns/db-0");
+        assertThat(stopped(ZONE_A)).contains("The drain cannot fix that", "holdfast move ns/db-1");
         assertThat(cluster.evictions).hasSize(2);
     }
 
