@@ -7,6 +7,7 @@ import dev.holdfast.cluster.live.LiveView;
 import dev.holdfast.cluster.live.ViewListener;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
+import dev.holdfast.harness.Thorough;
 import dev.holdfast.kube.ClusterClient;
 import dev.holdfast.view.PodState;
 import io.fabric8.kubernetes.client.Config;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * The installed Deployment with simulated pods, kept by a leader that has the installation's
  * permissions. The leader's clock runs fast, and Kubernetes notices no dead node within the test.
  */
+@Thorough
 @ControlPlane(nodeMonitorGracePeriodSeconds = 3600)
 class InstancesKT {
     private final Cluster cluster;

@@ -21,6 +21,7 @@ import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.CuttableProxy;
 import dev.holdfast.harness.LocalVolume;
 import dev.holdfast.harness.Scheduler;
+import dev.holdfast.harness.Thorough;
 import dev.holdfast.kube.ClusterClient;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.Copies;
@@ -227,6 +228,7 @@ class LiveViewKT {
     }
 
     @Test
+    @Thorough
     void viewConvergesWhenTheApiServerKnowsTheChangesNoMore() throws IOException {
         String namespace = cluster.namespace();
         List<String> nodes = cluster.addNodes("g", 2);

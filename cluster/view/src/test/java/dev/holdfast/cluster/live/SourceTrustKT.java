@@ -8,6 +8,7 @@ import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.CuttableProxy;
 import dev.holdfast.harness.Scheduler;
+import dev.holdfast.harness.Thorough;
 import dev.holdfast.kube.ClusterClient;
 import dev.holdfast.view.Copies;
 import dev.holdfast.view.Copy;
@@ -126,6 +127,7 @@ class SourceTrustKT {
     }
 
     @Test
+    @Thorough
     void csiNodesThatMayNoLongerBeListedExcludeNothing() {
         List<String> nodes = cluster.addNodes("a", 2);
         String csiNode =
@@ -224,6 +226,7 @@ class SourceTrustKT {
     }
 
     @Test
+    @Thorough
     void conversionWebhookThatIsBrokenMakesCopiesStaleAndThenUnknownUntilItWorks()
             throws IOException, InvalidProfileException {
         grantAllBut("");
@@ -278,6 +281,7 @@ class SourceTrustKT {
     }
 
     @Test
+    @Thorough
     void viewConvergesThroughASlowApiServer() {
         String namespace = cluster.namespace();
         String node = cluster.addNodes("b", 1).getFirst();

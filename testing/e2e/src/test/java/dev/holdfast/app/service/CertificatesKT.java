@@ -16,6 +16,7 @@ import dev.holdfast.exit.ExitCode;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.Scheduler;
+import dev.holdfast.harness.Thorough;
 import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.ListenAt;
 import dev.holdfast.serving.ListenerLimits;
@@ -57,6 +58,7 @@ import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Test;
 
 /** Certificates of our own authority, with a real API server as their keeper and as a caller. */
+@Thorough
 @ControlPlane(scheduler = Scheduler.MANUAL)
 class CertificatesKT {
     private static final String SECRET = "holdfast-ca";

@@ -13,6 +13,7 @@ import dev.holdfast.exit.ExitCode;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.StatefulSetSpec;
+import dev.holdfast.harness.Thorough;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -127,6 +128,7 @@ final class RunningClusterKT {
     }
 
     @Test
+    @Thorough
     void theLinesOfThePullRequestPageWorkUnderItsRole() throws IOException {
         etcd();
         String page = Files.readString(Terminal.ROOT.resolve("docs/how-to/dry-run.md"));
@@ -389,6 +391,7 @@ final class RunningClusterKT {
     }
 
     @Test
+    @Thorough
     void changeIsToldWhileSomebodyWatches() throws InterruptedException {
         etcd();
         StringWriter out = new StringWriter();
@@ -431,6 +434,7 @@ final class RunningClusterKT {
     }
 
     @Test
+    @Thorough
     void answersSayThatTheyCoverOnlyTheNamespaceOfTheContext() throws IOException {
         String node = etcd();
         Path context = inContext(cluster.kubeconfig(), namespace);
@@ -513,6 +517,7 @@ final class RunningClusterKT {
     }
 
     @Test
+    @Thorough
     void whatClusterInfoDumpWritesIsReadInEachForm() throws IOException {
         etcd();
         List<Path> dumps = new ArrayList<>();

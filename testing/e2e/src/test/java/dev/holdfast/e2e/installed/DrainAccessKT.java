@@ -7,6 +7,7 @@ import dev.holdfast.e2e.fixture.Holdfast;
 import dev.holdfast.e2e.fixture.SharedInstallation;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.StatefulSetSpec;
+import dev.holdfast.harness.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +64,7 @@ final class DrainAccessKT extends DrainFixture {
     }
 
     @Test
+    @Thorough
     void rolesThatWatchOnlyNodesAndPodsEmptyANodeWithAllMembersOfADatabase() throws Exception {
         String node = firstOfZones.getFirst();
         String namespace = cluster.namespace();
@@ -139,6 +141,7 @@ final class DrainAccessKT extends DrainFixture {
     }
 
     @Test
+    @Thorough
     void aCredentialPluginThatFailsIsWaitedFor() throws Exception {
         String node = firstOfZones.getFirst();
         String namespace = cluster.namespace();
@@ -184,6 +187,7 @@ final class DrainAccessKT extends DrainFixture {
     }
 
     @Test
+    @Thorough
     void thePrepareStepOfTheManualStopsAnUpgradeJobOnlyWhileTheDataNeedsItsNode()
             throws IOException {
         String namespace = holdfast.namespaceWithRole(Holdfast.ONE_EACH);

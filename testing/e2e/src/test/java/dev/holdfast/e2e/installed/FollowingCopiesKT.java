@@ -11,6 +11,7 @@ import dev.holdfast.e2e.fixture.SharedInstallation;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.Namespaced;
 import dev.holdfast.harness.StatefulSetSpec;
+import dev.holdfast.harness.Thorough;
 import dev.holdfast.harness.longhorn.LonghornModel;
 import dev.holdfast.harness.longhorn.LonghornObjects;
 import dev.holdfast.harness.longhorn.SimulatedLonghorn;
@@ -110,6 +111,7 @@ final class FollowingCopiesKT {
     }
 
     @Test
+    @Thorough
     void withoutLonghornsBudgetItStillWaitsAndEndsAtItsTimeout() {
         String namespace = startOne();
         String node = nodeOf(namespace, "db-0");

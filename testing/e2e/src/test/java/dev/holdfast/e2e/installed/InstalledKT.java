@@ -12,6 +12,7 @@ import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.LocalPod;
 import dev.holdfast.harness.LocalVolume;
 import dev.holdfast.harness.StatefulSetSpec;
+import dev.holdfast.harness.Thorough;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.Watch;
 import io.fabric8.kubernetes.client.Watcher;
@@ -113,6 +114,7 @@ class InstalledKT {
     }
 
     @Test
+    @Thorough
     void theSchedulerOfGkeIsReplacedAndTheStatusNamesAnyOther() {
         String namespace = holdfast.namespaceWithRole(ONE_EACH);
         holdfast.awaitCondition(namespace, "Ready", true);
@@ -333,6 +335,7 @@ class InstalledKT {
     }
 
     @TestFactory
+    @Thorough
     Stream<DynamicTest> theExamplesOfTheHelpWork() throws IOException {
         cluster.kubectl("create", "namespace", "db").orThrow();
         holdfast.apply("db", Holdfast.policy("store", ROLES));
@@ -409,6 +412,7 @@ class InstalledKT {
     }
 
     @Test
+    @Thorough
     void theHarnessTellsOfAnInstanceThatEndsWithoutItsOrder() {
         LocalPod pod = holdfast.pods().getLast();
         ProcessHandle instance = pod.process("holdfast").orElseThrow();

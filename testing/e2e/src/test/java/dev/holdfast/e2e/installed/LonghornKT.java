@@ -13,6 +13,7 @@ import dev.holdfast.eviction.volume.WipedNode;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.CommandResult;
+import dev.holdfast.harness.Thorough;
 import dev.holdfast.harness.longhorn.LonghornModel.DrainPolicy;
 import dev.holdfast.harness.longhorn.LonghornObjects;
 import dev.holdfast.harness.longhorn.SimulatedLonghorn;
@@ -133,6 +134,7 @@ final class LonghornKT {
     }
 
     @Test
+    @Thorough
     void aPendingMemberFollowsItsDataToANewCopy() {
         SimulatedLonghorn longhorn = cluster.addLonghorn("longhorn", 2);
         String namespace =
@@ -183,6 +185,7 @@ final class LonghornKT {
     }
 
     @Test
+    @Thorough
     void aMemberWaitsWhileItsOnlyOpenNodeHasNoDriverAndStartsWhenItHas() {
         String bare = nodes.getLast();
         cluster.kubectl("label", "node", bare, SimulatedLonghorn.WITHOUT + "=true").orThrow();
@@ -208,6 +211,7 @@ final class LonghornKT {
     }
 
     @Test
+    @Thorough
     void aReplacementNamesAllMissingPermissionsBeforeItsFirstChange() throws IOException {
         SimulatedLonghorn longhorn = cluster.addLonghorn("longhorn", 2);
         String node = awaitCopies(longhorn, start(SINGLE, 1), 2).getFirst();
@@ -280,6 +284,7 @@ final class LonghornKT {
     }
 
     @Test
+    @Thorough
     void aDrainSeesAVolumeThatOnlyLonghornKnows() {
         SimulatedLonghorn longhorn = cluster.addLonghorn("longhorn", 2);
         List<String> copies = awaitCopies(longhorn, start(SINGLE, 1), 2);
@@ -441,6 +446,7 @@ final class LonghornKT {
     }
 
     @Test
+    @Thorough
     void thePrintedCommandAddsAWipedDiskAnew(@TempDir Path work) throws IOException {
         SimulatedLonghorn longhorn = cluster.addLonghorn("longhorn", 3);
         String namespace = start(SINGLE, 1);

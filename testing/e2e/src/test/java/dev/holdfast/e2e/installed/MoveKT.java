@@ -9,6 +9,7 @@ import dev.holdfast.e2e.fixture.SharedInstallation;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.LocalVolume;
 import dev.holdfast.harness.StatefulSetSpec;
+import dev.holdfast.harness.Thorough;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -128,6 +129,7 @@ final class MoveKT {
     }
 
     @Test
+    @Thorough
     void aMemberOfAnOrderedStatefulSetGetsANewDiskWithoutACordonAndAfterACrash() {
         String namespace = holdfast.namespaceWithRole(ONE_EACH);
         String name =

@@ -9,6 +9,7 @@ import dev.holdfast.e2e.fixture.SharedInstallation;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.CommandResult;
 import dev.holdfast.harness.StatefulSetSpec;
+import dev.holdfast.harness.Thorough;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
@@ -219,6 +220,7 @@ final class OwnersKT {
     }
 
     @Test
+    @Thorough
     void onlyTheNamedOperatorStopsRackByRackAndOnlyWhileItsResourceSaysSo() {
         String namespace = namespaceWithPolicy(ONE_EACH);
         ZONES.forEach(zone ->

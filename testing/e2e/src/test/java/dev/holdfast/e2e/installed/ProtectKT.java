@@ -12,6 +12,7 @@ import dev.holdfast.e2e.fixture.Installed;
 import dev.holdfast.e2e.fixture.SharedInstallation;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.LocalPod;
+import dev.holdfast.harness.Thorough;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.ReasonCode;
 import java.time.Duration;
@@ -239,6 +240,7 @@ class ProtectKT {
 
     @Test
     @Order(3)
+    @Thorough
     void thePolicyFollowsTheSizeAndLaterMembersDoNotWait() {
         kubectl("scale", "statefulset/db", "-n=shop", "--replicas=5");
 
@@ -250,6 +252,7 @@ class ProtectKT {
 
     @Test
     @Order(4)
+    @Thorough
     void aPersonsPolicyReplacesTheGeneratedOneWhichGoesWithItsDatabase() {
         apply(
                 "shop",
@@ -293,6 +296,7 @@ class ProtectKT {
 
     @Test
     @Order(7)
+    @Thorough
     void theJobsOfAnOperatorMakeTheirDisksUnderThePolicy() {
         create(
                 "pay",
@@ -366,6 +370,7 @@ class ProtectKT {
 
     @Test
     @Order(9)
+    @Thorough
     void aDatabaseWhosePolicyIsRefusedIsLetGoEarly() {
         double before = released("no_policy");
 
@@ -418,6 +423,7 @@ class ProtectKT {
 
     @Test
     @Order(20)
+    @Thorough
     void aFirstPodPreemptsOnceItsPolicyIsThereAndARefusedPreemptionIsNamed() {
         String node = cluster.addNodes("a", 1).getFirst();
         kubectl(

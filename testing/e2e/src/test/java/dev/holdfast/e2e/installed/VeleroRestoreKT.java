@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.e2e.fixture.Installed;
 import dev.holdfast.e2e.fixture.SharedInstallation;
 import dev.holdfast.harness.Cluster;
+import dev.holdfast.harness.Thorough;
 import dev.holdfast.policy.WellKnown;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -78,6 +79,7 @@ class VeleroRestoreKT {
     }
 
     @Test
+    @Thorough
     void aMemberThatIsRestoredWithoutAPolicyForgetsItsZone() {
         // The webhook fails open. Only a call that the API server itself counts as failed may be
         // repeated, and only once.

@@ -11,6 +11,7 @@ import dev.holdfast.e2e.fixture.WatchedMembers;
 import dev.holdfast.e2e.installed.ClosedZone.Victim;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.StatefulSetSpec;
+import dev.holdfast.harness.Thorough;
 import dev.holdfast.harness.ZonalDisks;
 import dev.holdfast.harness.ZonalDisks.Outcome;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -70,6 +71,7 @@ class VolumesKT {
     }
 
     @Test
+    @Thorough
     void aMemberWhoseDiskIsGivenUpGetsNoUsedZoneInstead() {
         holdfast.enforce(namespace, List.of("db"));
         disks.decide(order ->

@@ -9,6 +9,7 @@ import dev.holdfast.e2e.fixture.SharedInstallation;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.Namespaced;
 import dev.holdfast.harness.StatefulSetSpec;
+import dev.holdfast.harness.Thorough;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.StorkKey;
@@ -108,6 +109,7 @@ final class WaysHomeKT {
 
     @ParameterizedTest
     @ValueSource(strings = {"a new copy", "the printed command", "the namespace's label"})
+    @Thorough
     void aRequiredPodWaitsWithAnEventAndStartsAfter(String way) {
         Installed holdfast = Installed.shared(cluster);
         List<String> nodes = cluster.addZones(1);

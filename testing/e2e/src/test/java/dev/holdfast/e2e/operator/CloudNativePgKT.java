@@ -9,6 +9,7 @@ import dev.holdfast.harness.CloudNativePg;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.Namespaced;
+import dev.holdfast.harness.Thorough;
 import dev.holdfast.harness.longhorn.SimulatedLonghorn;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
@@ -143,6 +144,7 @@ class CloudNativePgKT {
 
     @Test
     @Order(4)
+    @Thorough
     void thePolicyFollowsTheSizeAndWarnsOfOneThatFailsAGoal() {
         for (int size : List.of(4, 2)) {
             database.patch("{'spec': {'instances': %d}}".formatted(size));
@@ -165,6 +167,7 @@ class CloudNativePgKT {
 
     @Test
     @Order(5)
+    @Thorough
     void itHibernatesAndWakesOnItsDisks() {
         List<String> zones = database.zones();
 

@@ -9,6 +9,7 @@ import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.NodeSpec;
 import dev.holdfast.harness.Scheduler;
+import dev.holdfast.harness.Thorough;
 import dev.holdfast.policy.WellKnown;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -274,6 +275,7 @@ class AutoscalerKT {
     }
 
     @Test
+    @Thorough
     void memberGetsTheNodeThatItsPlaceholderTookFirst() {
         String namespace = database(THREE_ZONES);
         awaitUnschedulablePlaceholder();
@@ -289,6 +291,7 @@ class AutoscalerKT {
     }
 
     @Test
+    @Thorough
     void memberStartsElsewhereWhenNoNodeComes() {
         String namespace = database(THREE_ZONES);
         awaitUnschedulablePlaceholder();
@@ -299,6 +302,7 @@ class AutoscalerKT {
     }
 
     @Test
+    @Thorough
     void placeholderStaysOffNodesWithMembersAndGoesWithItsPriorityClass() {
         database(
                 """

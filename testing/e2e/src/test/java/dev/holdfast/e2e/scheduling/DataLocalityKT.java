@@ -14,6 +14,7 @@ import dev.holdfast.harness.LocalVolume;
 import dev.holdfast.harness.NodeSpec;
 import dev.holdfast.harness.Scheduler;
 import dev.holdfast.harness.StatefulSetSpec;
+import dev.holdfast.harness.Thorough;
 import dev.holdfast.harness.longhorn.LonghornObjects;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.Copies;
@@ -194,6 +195,7 @@ class DataLocalityKT {
 
     @Test
     @Order(4)
+    @Thorough
     void aMemberPrefersNoCopyThatIsBeingRebuiltOrOnALostNode() {
         String lost = c.getLast();
         cluster.failNode(lost);
@@ -213,6 +215,7 @@ class DataLocalityKT {
 
     @Test
     @Order(4)
+    @Thorough
     void aMemberThatOnlyPrefersItsCopyDoesNotWaitForTheNodeOfTheLastOne() {
         String lost = c.getLast();
         cluster.failNode(lost);
@@ -301,6 +304,7 @@ class DataLocalityKT {
 
     @Test
     @Order(7)
+    @Thorough
     void anInitializerWaitsForTheZoneWhereItsMemberBelongs() throws IOException {
         String namespace = holdfast.namespaceWithSpec(REQUIRED);
         cluster.addStorageClass("join-" + namespace);
@@ -356,6 +360,7 @@ class DataLocalityKT {
 
     @Test
     @Order(8)
+    @Thorough
     void threeDataNodesAmongTwoHundredAreFound() {
         cluster.addNodes("a", 63);
         List<String> more = cluster.addNodes(NodeSpec.of(64).inZone("b"));

@@ -10,6 +10,7 @@ import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.NodeSpec;
 import dev.holdfast.harness.Scheduler;
 import dev.holdfast.harness.StatefulSetSpec;
+import dev.holdfast.harness.Thorough;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
@@ -106,6 +107,7 @@ class NominationKT {
     }
 
     @Test
+    @Thorough
     void planThatGoesStaleByACopyOrByThePolicyIsReplacedByTheRightOne() {
         List<String> nodes =
                 cluster.addNodes(NodeSpec.of(2).inZone("g").labelled("example.org/pool", "g"));
@@ -197,6 +199,7 @@ class NominationKT {
     }
 
     @Test
+    @Thorough
     void otherPodIsNotStarvedByAMemberThatCannotUseItsNomination() {
         addPoolOfOneCpu("e");
         try (InProcess holdfast = nominating(Duration.ofMinutes(5))) {
@@ -223,6 +226,7 @@ class NominationKT {
      * one that never preempts it lets it stand.
      */
     @Test
+    @Thorough
     void podOfLowerPriorityIsNotStarvedByAMemberThatKeepsItsNomination() {
         addPoolOfOneCpu("h");
         try (InProcess holdfast = nominating(Duration.ofSeconds(10))) {
@@ -271,6 +275,7 @@ class NominationKT {
     }
 
     @Test
+    @Thorough
     void nominationThatIsNotUsedIsTakenBackAfterTheLimitForGood() {
         addPoolOfOneCpu("f");
         try (InProcess holdfast = nominating(Duration.ofSeconds(3))) {

@@ -10,6 +10,7 @@ import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.NodeSpec;
 import dev.holdfast.harness.Scheduler;
+import dev.holdfast.harness.Thorough;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;
@@ -103,6 +104,7 @@ class OutageKT {
     }
 
     @Test
+    @Thorough
     void aNodePoolInTwoZonesHoldsNobodyUp() {
         String namespace = namespace(3, "Unlimited");
         StatefulSet set =
@@ -168,6 +170,7 @@ class OutageKT {
     }
 
     @Test
+    @Thorough
     void aMemberOfASilentNodeStartsElsewhereAfterTheCommandThatSurvivePrints() throws IOException {
         String namespace = namespace(3, "Unlimited");
         cluster.addStorageClass("network");

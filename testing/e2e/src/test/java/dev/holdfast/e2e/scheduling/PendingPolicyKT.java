@@ -8,6 +8,7 @@ import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.Scheduler;
 import dev.holdfast.harness.StallingProxy;
+import dev.holdfast.harness.Thorough;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members of a policy that the service cannot follow yet wait, and end where it wants them. */
+@Thorough
 @ControlPlane(scheduler = Scheduler.MANUAL)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PendingPolicyKT {

@@ -6,6 +6,7 @@ import dev.holdfast.app.Run;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.CommandResult;
 import dev.holdfast.harness.ControlPlane;
+import dev.holdfast.harness.Thorough;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +20,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -38,6 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
  * <p>{@code -Dholdfast.mixes=N}, {@code -Dholdfast.edits=N} and {@code -Dholdfast.seed=N} choose
  * other manifests and edits.
  */
+@Thorough
 @ControlPlane(nodeMonitorGracePeriodSeconds = 300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class PlanThenApplyKT {
@@ -129,7 +130,6 @@ final class PlanThenApplyKT {
         }
     }
 
-    @Tag("full")
     @ParameterizedTest
     @MethodSource("mixes")
     void soItDoesForRandomManifests(PlanCase scenario, @TempDir Path folder) throws IOException {
@@ -192,7 +192,6 @@ final class PlanThenApplyKT {
         UpdateTrial.ofSeeds(cluster, LongStream.rangeClosed(1, 5), RunningWorkload::any);
     }
 
-    @Tag("full")
     @Test
     @Timeout(value = 60, unit = TimeUnit.MINUTES)
     void norDoesAnyOfManyEdits() {

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.harness.CloudNativePg;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
+import dev.holdfast.harness.Thorough;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
  *
  * <p>{@code -Dholdfast.edits=N} and {@code -Dholdfast.seed=N} choose other edits.
  */
+@Thorough
 @ControlPlane(nodeMonitorGracePeriodSeconds = 300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class PlanThenApplyOperatorKT {
@@ -53,7 +54,6 @@ final class PlanThenApplyOperatorKT {
         assertThat(outcome.verdict()).as(outcome.summary()).isNotEqualTo("yes");
     }
 
-    @Tag("full")
     @Test
     @Timeout(value = 60, unit = TimeUnit.MINUTES)
     void noRandomEditGetsAFalseYes() {

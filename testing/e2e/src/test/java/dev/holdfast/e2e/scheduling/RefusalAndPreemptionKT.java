@@ -12,6 +12,7 @@ import dev.holdfast.harness.NodeSpec;
 import dev.holdfast.harness.Scheduler;
 import dev.holdfast.harness.SchedulerOptions;
 import dev.holdfast.harness.StatefulSetSpec;
+import dev.holdfast.harness.Thorough;
 import dev.holdfast.view.PodState;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -128,6 +129,7 @@ class RefusalAndPreemptionKT {
     }
 
     @Test
+    @Thorough
     void podsThatStartElsewhereDoNotWakeRefusedMembers() {
         String namespace = holdfast.namespaceWithSpec(NOWHERE);
         StatefulSet refused = cluster.createStatefulSet(holdfast.members(namespace, 20).parallel());

@@ -24,6 +24,7 @@ import dev.holdfast.harness.ControlPlaneException;
 import dev.holdfast.harness.Scheduler;
 import dev.holdfast.harness.SchedulerOptions;
 import dev.holdfast.harness.StatefulSetSpec;
+import dev.holdfast.harness.Thorough;
 import dev.holdfast.harness.longhorn.LonghornObjects;
 import dev.holdfast.policy.WellKnown;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -236,6 +237,7 @@ class ClusterSchedulerKT {
 
     @Test
     @Order(5)
+    @Thorough
     void aLostConfigurationIsNoticedAtTheFirstRemotePodAndNotBlamedOnRoom() {
         cluster.stopScheduler();
         cluster.startScheduler(SchedulerOptions.standard());
@@ -268,6 +270,7 @@ class ClusterSchedulerKT {
 
     @Test
     @Order(6)
+    @Thorough
     void aSchedulerWorksWithTheFilesOfTheSecretAndTheirEndIsKnown() throws IOException {
         Map<String, String> files =
                 new SecretStore(cluster.client(), HOME, ExtenderSecret.NAME).read().data();
@@ -343,6 +346,7 @@ class ClusterSchedulerKT {
 
     @Test
     @Order(7)
+    @Thorough
     void afterARepairTheOldFileIsRefusedAndANewOneWorks() {
         double renewals = holdfast.metric("holdfast_tls_renewals_total", "extender", "renewed");
         assertThat(

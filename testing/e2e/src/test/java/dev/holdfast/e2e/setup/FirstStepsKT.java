@@ -7,6 +7,7 @@ import dev.holdfast.e2e.fixture.Terminal;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.Playground;
+import dev.holdfast.harness.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The walk of docs/first-steps.md, in the playground's cluster. */
+@Thorough
 @ControlPlane(nodeMonitorGracePeriodSeconds = 50)
 final class FirstStepsKT {
 

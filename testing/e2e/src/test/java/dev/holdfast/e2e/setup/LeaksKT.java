@@ -13,6 +13,7 @@ import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.LocalPod;
 import dev.holdfast.harness.Scheduler;
+import dev.holdfast.harness.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -83,6 +84,7 @@ class LeaksKT {
     }
 
     @Test
+    @Thorough
     void aPathThatAnOutageShowedIsReplacedWithoutAFailedCall()
             throws GeneralSecurityException, IOException {
         holdfast.awaitPolicies(holdfast.namespaceWithRole(Holdfast.ONE_EACH));

@@ -9,6 +9,7 @@ import dev.holdfast.e2e.fixture.Installed;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.Scheduler;
+import dev.holdfast.harness.Thorough;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * One cluster has the published rules of GKE Autopilot and OpenShift, and AKS's deployment
  * safeguards.
  */
+@Thorough
 @ControlPlane(scheduler = Scheduler.MANUAL)
 final class PlatformsKT {
     private static final String PODS = "mutatingwebhookconfiguration/zz-holdfast-pods";

@@ -10,6 +10,7 @@ import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.LocalVolume;
 import dev.holdfast.harness.Scheduler;
 import dev.holdfast.harness.SchedulerOptions;
+import dev.holdfast.harness.Thorough;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * kube-scheduler with what {@code scheduler-config} prints, its lease included, as the service
  * account of the holdfast.
  */
+@Thorough
 @ControlPlane(scheduler = Scheduler.MANUAL)
 class PrintedSchedulerKT {
     private final Cluster cluster;

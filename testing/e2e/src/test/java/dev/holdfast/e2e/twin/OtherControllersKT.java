@@ -8,6 +8,7 @@ import dev.holdfast.e2e.fixture.SharedInstallation;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.CommandResult;
 import dev.holdfast.harness.Namespaced;
+import dev.holdfast.harness.Thorough;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.Schedulers;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -76,6 +77,7 @@ final class OtherControllersKT {
     }
 
     @Test
+    @Thorough
     void theDeschedulerMayEvictARemotePodOnceItsCopyHasRoom() {
         Tenant tenant = tenant(Mode.Locality);
         List<String> nodes = cluster.addZones(2);
@@ -94,6 +96,7 @@ final class OtherControllersKT {
     }
 
     @Test
+    @Thorough
     void ofTwoRequiredPodsOneIsMarkedWhileTheOtherCopyHasRoomForOnlyOne() {
         Tenant tenant = tenant(Mode.Required);
         List<String> nodes = cluster.addZones(1);
@@ -159,6 +162,7 @@ final class OtherControllersKT {
     }
 
     @Test
+    @Thorough
     void aMemberThatOnlyLacksASecondNodeGetsNoHintForKarpenter() {
         Tenant tenant = tenant(Mode.Enforce);
         cluster.addZones(1);
@@ -188,6 +192,7 @@ final class OtherControllersKT {
     }
 
     @Test
+    @Thorough
     void aPodThatAskedForBinPackingGetsTheFullerNodeWithACopy() {
         Tenant tenant = tenant(Mode.Locality);
         List<String> nodes = cluster.addZones(1);
@@ -203,6 +208,7 @@ final class OtherControllersKT {
     }
 
     @Test
+    @Thorough
     void aQueueDoesNotUseUpMaxWait() {
         Tenant tenant = tenant(Mode.Off);
         List<String> nodes = cluster.addZones(1);

@@ -13,6 +13,7 @@ import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.Namespaced;
 import dev.holdfast.harness.Nodes;
+import dev.holdfast.harness.Thorough;
 import dev.holdfast.harness.ZonalDisks;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
@@ -161,6 +162,7 @@ final class TwinKT {
     }
 
     @Test
+    @Thorough
     void theNodesFailAPodThatDoesNotFitAndLetOneWaitForItsVolume() {
         try (Trial trial = twins.trial(Mode.Off)) {
             Namespaced pods = cluster.in(trial.namespace);
@@ -198,6 +200,7 @@ final class TwinKT {
     }
 
     @Test
+    @Thorough
     void anEventNamesTheWayOutWhereRequiredRefusesTheNodeOfTheVolume() {
         try (Trial trial = twins.trial(Enforce)) {
             trial.start(pod("old").mounting("data").in("c"));
@@ -239,6 +242,7 @@ final class TwinKT {
     }
 
     @Test
+    @Thorough
     void aNodeIsReservedWhileAPodOfTheOtherSchedulerWaitsForItsVolume() {
         try (Trial trial = twins.trial(Locality)) {
             AtomicBoolean chosen = new AtomicBoolean();
@@ -278,6 +282,7 @@ final class TwinKT {
     }
 
     @Test
+    @Thorough
     void onlyTheClearedNodeIsAskedAboutAndPodsThatFitBesideStillGetIt() {
         try (Trial trial = twins.trial(Locality)) {
             trial.start(pod("victim").cores(8).in("a").stoppingIn(600));

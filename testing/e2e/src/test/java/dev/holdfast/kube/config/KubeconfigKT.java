@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.Scheduler;
+import dev.holdfast.harness.Thorough;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which user and which server a kubeconfig names. */
+@Thorough
 @ControlPlane(scheduler = Scheduler.MANUAL)
 final class KubeconfigKT extends BesideKubectl {
     KubeconfigKT(Cluster cluster) {

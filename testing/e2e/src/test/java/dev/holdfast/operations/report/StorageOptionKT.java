@@ -10,6 +10,7 @@ import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.PemFiles;
 import dev.holdfast.harness.Scheduler;
+import dev.holdfast.harness.Thorough;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code --storage} with a Service, through the API server's forwarded ports. */
+@Thorough
 @ControlPlane(scheduler = Scheduler.MANUAL, nodeMonitorGracePeriodSeconds = 3600)
 final class StorageOptionKT {
 
