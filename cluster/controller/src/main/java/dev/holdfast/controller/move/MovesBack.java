@@ -193,7 +193,7 @@ public final class MovesBack extends Reconciler {
         MoveBack wanted = members.policy().spec().moveBack().orElseThrow();
         NextMove next = new NextMove(view, members, wanted, schedulers.get(), defaults, now);
         Wait wait = moves.step(next, stored.get());
-        asked = moves.hasAsked();
+        asked = moves.takeAsked();
         defaults.note(next, new MoveHistory(moves.history()));
         notes.put(
                 key,
