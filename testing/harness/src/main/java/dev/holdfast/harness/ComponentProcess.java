@@ -170,7 +170,7 @@ final class ComponentProcess {
 
     private void kill(Process running) {
         running.destroyForcibly();
-        if (!Commands.endsWithin(running, Duration.ofSeconds(2)) && running.isAlive()) {
+        if (!Commands.endsWithin(running, Duration.ofSeconds(30)) && running.isAlive()) {
             throw new ControlPlaneException(name + " does not end, pid " + running.pid());
         }
     }

@@ -22,7 +22,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -393,7 +392,6 @@ final class LonghornKT {
         Predicate<String> asked = node -> Files.exists(work.resolve("wipe-" + node));
         cluster.await(
                 () -> nodes.stream().anyMatch(asked) || !drain.process().isAlive(),
-                Duration.ofMinutes(2),
                 "a command starts");
         assertThat(nodes)
                 .as(Files.readString(drain.out()) + Files.readString(drain.err()))

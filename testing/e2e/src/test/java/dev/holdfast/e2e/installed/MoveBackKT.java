@@ -50,7 +50,11 @@ final class MoveBackKT {
 
     private Stream<String> moves(String namespace) {
         return cluster.in(namespace)
-                .kubectl("get", "events", "--field-selector=reason=MemberMoved", "-o=name")
+                .kubectl(
+                        "get",
+                        "events",
+                        "--field-selector=reason=MemberMoved,involvedObject.kind=DataPlacementPolicy",
+                        "-o=name")
                 .orThrow()
                 .output()
                 .lines();

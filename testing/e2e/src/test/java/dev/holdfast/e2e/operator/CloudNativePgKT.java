@@ -59,7 +59,7 @@ class CloudNativePgKT {
         this.cluster = cluster;
         cluster.addNodes("a", 3);
         Stream.of("b", "c")
-                .flatMap(zone -> cluster.addNodes(zone, 1).stream())
+                .flatMap(zone -> cluster.addNodes(zone, 2).stream())
                 .forEach(node -> cluster.apply(FILLER.formatted(node)));
         cluster.addZonalDisks("disk", Duration.ZERO);
         this.longhorn = cluster.addLonghorn("replicated", 3);
@@ -192,8 +192,6 @@ class CloudNativePgKT {
     @Test
     @Order(7)
     void aRemoteStandbyReturnsToACopyAfterANoticeAndThePrimaryStays() {
-        List.of("b", "c").forEach(zone -> cluster.addNodes(zone, 1));
-
         Database wiki;
         String standby;
         String primary;
