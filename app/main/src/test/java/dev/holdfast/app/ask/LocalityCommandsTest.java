@@ -362,7 +362,7 @@ final class LocalityCommandsTest {
 
     @ParameterizedTest
     @CsvSource({"label,'false'", "annotation,''"})
-    void moveWarnsOfANearMissOfTheOptOutOnADeployment(String kind, String value)
+    void moveWarnsOfANearMissOfTheOptOutOnADeploymentAlsoInADump(String kind, String value)
             throws IOException {
         dump.add(NAMESPACE)
                 .add(
@@ -371,10 +371,17 @@ final class LocalityCommandsTest {
                 .replace("kind: StatefulSet, name: db", "kind: ReplicaSet, name: db-5d")
                 .replace("labels: {app: db}", "labels: {app: db, pod-template-hash: 5d}");
 
-        assertThat(words(dump.run("move", "--to-copies", "-A", "--dry-run", storage)))
+        Path recorded =
+                Files.writeString(folder.resolve("dump.yaml"), dump.run("dump", storage).out());
+
+        Run run = dump.run("move", "--to-copies", "-A", "--dry-run", storage);
+
+        assertThat(words(run))
                 .contains(
                         "db/db-a1: it has the %s holdfast.dev/move-to-copies=%s"
                                 .formatted(kind, value));
+        assertThat(Run.of("move", "--to-copies", "-A", "--dry-run", "--state=" + recorded).out())
+                .isEqualTo(run.out());
     }
 
     @Test

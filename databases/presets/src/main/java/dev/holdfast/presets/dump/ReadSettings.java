@@ -3,6 +3,7 @@ package dev.holdfast.presets.dump;
 import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.presets.discovery.NamedNodes;
 import dev.holdfast.presets.facts.LiveMigration;
+import dev.holdfast.presets.facts.RestartCautions;
 import dev.holdfast.presets.facts.RiskAcceptance;
 import dev.holdfast.presets.format.Pool;
 import dev.holdfast.presets.format.Preset;
@@ -111,6 +112,10 @@ public final class ReadSettings {
                     .ifPresent(object ->
                             LiveMigration.FIELDS.forEach(
                                     field -> places(object).add(Place.allOf(field))));
+            // Also one that does not opt out is kept, because a missing one might.
+            Workload.deployment(this.resources, pod)
+                    .filter(_ -> !pod.claims().isEmpty())
+                    .ifPresent(object -> noteOptOuts(object).add(Place.allOf(WantedPods.REPLICAS)));
             Workload.deployment(this.resources, pod)
                     .filter(object -> !NamedNodes.PATH.text(object).isEmpty())
                     .ifPresent(object -> places(object).add(Place.allOf(NamedNodes.PATH)));
@@ -138,7 +143,7 @@ public final class ReadSettings {
             if (database.preset().resource().isPresent()) {
                 objects(new DatabaseSettings(view, this.resources, database), Optional.empty())
                         .forEach(object ->
-                                places(object).add(Place.allOf(RiskAcceptance.ANNOTATION)));
+                                noteOptOuts(object).add(Place.allOf(RiskAcceptance.ANNOTATION)));
             }
             database.preset().pools().forEach(pool -> notePool(pool, database.namespace()));
         }
@@ -181,6 +186,12 @@ public final class ReadSettings {
     /** Registers an object as read, and returns its places for the caller to add to. */
     private Set<Place> places(Map<?, ?> object) {
         return ofObjects.computeIfAbsent(object, _ -> new HashSet<>());
+    }
+
+    private Set<Place> noteOptOuts(Map<?, ?> object) {
+        Set<Place> places = places(object);
+        RestartCautions.optOutFields().map(Place::allOf).forEach(places::add);
+        return places;
     }
 
     /**

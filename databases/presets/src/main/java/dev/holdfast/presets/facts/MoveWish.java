@@ -21,8 +21,7 @@ public enum MoveWish {
      */
     REFUSED;
 
-    private static final WorkloadAnnotation ANNOTATION =
-            new WorkloadAnnotation(WellKnown.MOVE_BACK);
+    static final WorkloadAnnotation ANNOTATION = new WorkloadAnnotation(WellKnown.MOVE_BACK);
 
     /**
      * Returns the wish for the members of one database. A workload's own wish wins over its

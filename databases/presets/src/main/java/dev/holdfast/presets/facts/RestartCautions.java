@@ -4,6 +4,7 @@ import dev.holdfast.fit.Successor;
 import dev.holdfast.move.Primaries;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.Printable;
+import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.replica.HostData;
@@ -38,6 +39,11 @@ public record RestartCautions(
 
     private static final WorkloadAnnotation OPT_OUT =
             new WorkloadAnnotation(WellKnown.MOVE_TO_COPIES);
+
+    /** The fields with which a Deployment or an operator's resource opts out of restarts. */
+    public static Stream<ValuePath> optOutFields() {
+        return Stream.concat(OPT_OUT.fields(), MoveWish.ANNOTATION.fields());
+    }
 
     /**
      * Returns each reason as a clause about the pod, as the view has that pod now.

@@ -24,6 +24,11 @@ public final class WorkloadAnnotation {
         this.label = ValuePath.of("metadata.labels['" + key + "']");
     }
 
+    /** The fields of a Deployment that {@link #of} and {@link #asLabels} read. */
+    Stream<ValuePath> fields() {
+        return Stream.of(path, label);
+    }
+
     /** Returns the annotation's value for a pod. */
     public Optional<String> of(ClusterView view, PresetResources resources, PodState pod) {
         return Workload.statefulSet(view, pod)
