@@ -7,7 +7,7 @@ import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.members.MemberLag;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
-import dev.holdfast.move.NextPod;
+import dev.holdfast.move.ReplacementPod;
 import dev.holdfast.operations.drain.AffectedData;
 import dev.holdfast.operations.drain.DrainCluster;
 import dev.holdfast.operations.drain.DrainProgress;
@@ -319,7 +319,7 @@ public final class RestartsInTurn {
         while (true) {
             seen = cluster.look(other -> other.key().equals(next.key()));
             ClusterView view = seen.databases().view();
-            if (!NextPod.of(view, next).local()) {
+            if (!ReplacementPod.of(view, next).local()) {
                 throw stopped(
                         "%s has come back on %s, which is not known to have a current copy; kubectl describe pod shows the cause"
                                 .formatted(next.key(), next.node().orElseThrow()));
@@ -390,7 +390,7 @@ public final class RestartsInTurn {
                         .filter(other ->
                                 other.isOwnedBy(pod.owner().orElseThrow().kind())
                                         && other.claims().containsAll(pod.claims()));
-        return NextPod.of(view, pod.name(), pod.uid(), candidates).map(NextPod::pod);
+        return ReplacementPod.of(view, pod.name(), pod.uid(), candidates).map(ReplacementPod::pod);
     }
 
     /** Says what is awaited, or fails when its time is over. */

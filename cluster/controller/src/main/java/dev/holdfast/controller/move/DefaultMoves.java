@@ -2,7 +2,7 @@ package dev.holdfast.controller.move;
 
 import dev.holdfast.controller.move.MoveStep.Wait;
 import dev.holdfast.move.Move;
-import dev.holdfast.move.NextPod;
+import dev.holdfast.move.ReplacementPod;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.presets.facts.MoveWish;
 import dev.holdfast.presets.facts.RestartCautions;
@@ -82,7 +82,7 @@ final class DefaultMoves {
                                                 MoveHistory.time(move),
                                                 next.isByDefault(),
                                                 next.successor(move)
-                                                        .map(NextPod::pod)
+                                                        .map(ReplacementPod::pod)
                                                         .filter(pod -> !pod.ready()))),
                         () -> forget(key));
     }

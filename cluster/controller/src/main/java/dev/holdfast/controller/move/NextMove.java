@@ -8,8 +8,8 @@ import dev.holdfast.move.Move;
 import dev.holdfast.move.MoveAnswer;
 import dev.holdfast.move.Moves;
 import dev.holdfast.move.MovesToCopies;
-import dev.holdfast.move.NextPod;
 import dev.holdfast.move.Primaries;
+import dev.holdfast.move.ReplacementPod;
 import dev.holdfast.move.StayReason;
 import dev.holdfast.move.check.MoveCheck;
 import dev.holdfast.move.check.MoveDecision;
@@ -168,12 +168,12 @@ final class NextMove {
     }
 
     /** The pod that was made in the place of an evicted one. */
-    Optional<NextPod> successor(MoveStatus move) {
-        return NextPod.of(view, move.pod(), move.uid(), policy.members().stream());
+    Optional<ReplacementPod> successor(MoveStatus move) {
+        return ReplacementPod.of(view, move.pod(), move.uid(), policy.members().stream());
     }
 
     /** Whether a member has come to its copies, or else lacks nothing that a move could bring. */
-    boolean isAtHome(NextPod next, String from) {
+    boolean isAtHome(ReplacementPod next, String from) {
         return (next.local()
                         && Optional.ofNullable(view.node(from))
                                 .filter(node -> DataDistance.isBeside(view, next.pod(), node))

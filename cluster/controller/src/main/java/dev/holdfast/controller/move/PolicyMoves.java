@@ -4,7 +4,7 @@ import dev.holdfast.controller.move.MoveStep.Evict;
 import dev.holdfast.controller.move.MoveStep.Wait;
 import dev.holdfast.kube.Evictions;
 import dev.holdfast.move.Move;
-import dev.holdfast.move.NextPod;
+import dev.holdfast.move.ReplacementPod;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.MoveBackStatus;
 import dev.holdfast.policy.MoveBackStatus.MoveStatus;
@@ -150,7 +150,7 @@ final class PolicyMoves {
             cancel(policy);
             return Optional.empty();
         }
-        Optional<NextPod> successor = next.successor(move);
+        Optional<ReplacementPod> successor = next.successor(move);
         Optional<String> node = successor.flatMap(its -> its.pod().node());
         if (node.isPresent()) {
             room.release(policy.key());

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  *
  * @param local whether its node is known to have a current copy of its volumes
  */
-public record NextPod(PodState pod, boolean local) {
+public record ReplacementPod(PodState pod, boolean local) {
     /**
      * Finds the pod with the evicted one's name, or else the youngest, because the pods of a
      * Deployment get new names. Empty while there is none.
@@ -20,7 +20,7 @@ public record NextPod(PodState pod, boolean local) {
      * @param uid that of the evicted pod
      * @param candidates the pods that could stand in for it
      */
-    public static Optional<NextPod> of(
+    public static Optional<ReplacementPod> of(
             ClusterView view, String name, String uid, Stream<PodState> candidates) {
         return candidates
                 .filter(pod -> !pod.uid().equals(uid) && !pod.terminating() && !pod.finished())
@@ -32,8 +32,8 @@ public record NextPod(PodState pod, boolean local) {
     }
 
     /** Returns a known pod as a later view has its copies. */
-    public static NextPod of(ClusterView view, PodState pod) {
-        return new NextPod(
+    public static ReplacementPod of(ClusterView view, PodState pod) {
+        return new ReplacementPod(
                 pod, DataDistance.of(view, pod).equals(Optional.of(DataDistance.BESIDE)));
     }
 }
