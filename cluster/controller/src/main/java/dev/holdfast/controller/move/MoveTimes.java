@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *     is 1 in an installation
  */
 public record MoveTimes(Optional<MoveWindow> window, int haste) {
-    /** Those of an installation without a window. */
+    /** The times of default moves where no window is configured. */
     static final MoveTimes USUAL = new MoveTimes(Optional.empty(), 1);
 
     /** A member is often Ready long before it has caught up. Only a report tells sooner. */

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  */
 public record RestartCautions(
         ClusterView view, PresetResources resources, List<PodState> unready, boolean namesOthers) {
-    /** For so long a pod that stays unready after a restart closes its node. */
+    /** How long unattended restarts avoid a node on which a restarted pod has stayed unready. */
     public static final Duration CLOSED = Duration.ofDays(1);
 
     private static final WorkloadAnnotation OPT_OUT =
